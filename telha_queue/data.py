@@ -24,7 +24,7 @@ def family_prefix(name: str) -> bytes:
     return bytes([len(encoded)]) + encoded
 
 
-_STEPS_PREFIX = family_prefix(STEPS_FAMILY)
+STEPS_PREFIX = family_prefix(STEPS_FAMILY)
 
 
 def row_key(name: str, key: bytes) -> bytes:
@@ -32,7 +32,7 @@ def row_key(name: str, key: bytes) -> bytes:
     checked = check.blob("key", key, MAX_KEY_BYTES, is_fixed=True)
     if not checked:
         raise InvalidArgument("key is empty")
-    return (_STEPS_PREFIX if name is STEPS_FAMILY else family_prefix(name)) + checked
+    return (STEPS_PREFIX if name is STEPS_FAMILY else family_prefix(name)) + checked
 
 
 def split_key(stored: bytes) -> tuple[str, bytes]:

@@ -1443,9 +1443,14 @@ class Queue(QueueBase):
 
     def _shared_transaction(self) -> Transaction:
         """Like `transaction`, but it may share a write with concurrent ones."""
+        combiner = self._combiner()
+        return self.transaction() if combiner is None else combiner.transaction()
+
+    def _combiner(self) -> Any:
+        """Return the `Combiner` for transactions, if there is one and `transaction` is not overridden."""
         calls = self._shared_calls.get()
         is_overridden = getattr(self.transaction, "__func__", None) is not _OWN_TRANSACTION
-        return self.transaction() if calls is None or is_overridden else calls.combiner.transaction()
+        return None if calls is None or is_overridden else calls.combiner
 
     def _commit(self, work: WriteSet, needs_sync: bool) -> TransactionResult:
         for scope in work.groups:

@@ -151,7 +151,7 @@ class Combiner:
         """Like `Queue.transaction`, but it may share a write. See `_is_independent`."""
         if not self._combines_threads:
             return self._queue.transaction()
-        return Transaction(self._commit, self._queue._now_us, self._queue._max_payload_bytes)
+        return Transaction(self.commit, self._queue._now_us, self._queue._max_payload_bytes)
 
     def update(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
         """Like `Engine.update`, for a checkpoint or a report of progress."""
@@ -165,7 +165,10 @@ class Combiner:
         [job], _ = self._write(self._transaction_request(WriteSet([fenced(token, command)], {}, [], [])), write_alone)
         return job
 
-    def _commit(self, work: WriteSet) -> TransactionResult:
+    def commit(self, work: WriteSet) -> TransactionResult:
+        """Write validated operations, as the end of a `transaction` does."""
+        if not self._combines_threads:
+            return self._queue._commit(work, False)
         return self._write(self._transaction_request(work), partial(self._queue._commit, work, False))
 
     def _transaction_request(self, work: WriteSet) -> _Write | None:

@@ -10,21 +10,26 @@ import logging
 import os
 import threading
 from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, contextmanager, suppress
+from contextlib import contextmanager, suppress
 from datetime import timedelta
 from functools import partial
 from operator import methodcaller
 from typing import Any, Protocol, cast
 from uuid import UUID
 
+from telha_queue._internal._facade import token
 from telha_queue._internal._worker import Ending, JobBase
 from telha_queue._internal.locks import renew_in_forks
 from telha_queue._internal.times import to_secs
+from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
+from telha_queue.data import STEPS_FAMILY, STEPS_PREFIX
+from telha_queue.engines.interface import DataWrite, JobUpdate
 from telha_queue.errors import ConfigError, InvalidArgument, JobError, JobNotFound, LeaseConflict, UnsupportedByEngine
 from telha_queue.facade.arguments import progress
 from telha_queue.facade.buffered_reports import reports_of
 from telha_queue.facade.limit_arguments import reported_cost
 from telha_queue.job import JobRecord
+from telha_queue.model.transitions import Command, Operation
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction, WriteSet
@@ -413,9 +418,40 @@ class Job(JobBase):
         """Return what takes the place of an `OutputWriter` in a process without the queue."""
         return None
 
-    def _fenced(self, *, resets_attempts: bool = False) -> AbstractContextManager[Transaction]:
+    @contextmanager
+    def _fenced(self, *, resets_attempts: bool = False) -> Generator[Transaction]:
         """Open a transaction that commits only while the lease is held, and counts as progress."""
-        return _Fenced(self, resets_attempts)
+        with self.queue._shared_transaction() as tx:
+            tx.extend(self.record, resets_attempts=resets_attempts)
+            yield tx
+        if resets_attempts and self.record.attempts:
+            self.record = tx.jobs[0]
+        self._report_progress(None)
+
+    def _write_rows(self, rows: Sequence[tuple[bytes, bytes | None]], *, resets_attempts: bool = False) -> None:
+        """Like `_fenced`, for only rows of `STEPS_FAMILY`, where None deletes. Every step does this.
+
+        It omits the `Transaction` unless one of its limits may apply, or the application has overridden it.
+        """
+        queue, puts, size_bytes = self.queue, [], 0
+        for key, value in rows:
+            puts.append(put := DataWrite(STEPS_PREFIX + key, value))
+            size_bytes += len(put.key) + len(value or b"")
+        fits = size_bytes <= min(queue._max_payload_bytes, MAX_BATCH_BYTES) and len(puts) <= MAX_BATCH_JOBS
+        if not fits or (combiner := queue._combiner()) is None:
+            with self._fenced(resets_attempts=resets_attempts) as tx:
+                for key, value in rows:
+                    if value is None:
+                        tx.delete(STEPS_FAMILY, key)
+                    else:
+                        tx.put(STEPS_FAMILY, key, value)
+            return
+        lease, operation = token(self.record), Operation.RESET if resets_attempts else Operation.EXTEND
+        fence = JobUpdate(lease.scope, lease.job_id, Command(operation, lease.worker_id, lease.lease_generation))
+        [written], _ = combiner.commit(WriteSet([fence], {}, puts, []))
+        if resets_attempts and self.record.attempts:
+            self.record = written
+        self._report_progress(None)
 
     def _on_conflict(self) -> None:
         """Note that the queue has rejected a write under this lease."""
@@ -487,26 +523,3 @@ class Job(JobBase):
 
     def __repr__(self) -> str:
         return f"<Job {self.job_id} ({self.kind}), attempt {self.record.attempts + 1}>"
-
-
-class _Fenced:
-    """See `Job._fenced`. Each step of a workflow enters it, and a generator would cost several times as much."""
-
-    __slots__ = ("_block", "_job", "_resets_attempts", "_tx")
-
-    def __init__(self, job: Job, resets_attempts: bool) -> None:
-        self._job, self._resets_attempts = job, resets_attempts
-
-    def __enter__(self) -> Transaction:
-        self._block = self._job.queue._shared_transaction()  # an override may return any context manager
-        tx = self._tx = self._block.__enter__()
-        tx.extend(self._job.record, resets_attempts=self._resets_attempts)
-        return tx
-
-    def __exit__(self, error_type: object, error: object, trace: object) -> None:
-        self._block.__exit__(error_type, error, trace)
-        if error_type is None:
-            job = self._job
-            if self._resets_attempts and job.record.attempts:
-                job.record = self._tx.jobs[0]
-            job._report_progress(None)

@@ -188,11 +188,12 @@ class OutputWriter:
             rows.append((self._keys.head, _HEAD.pack(position, self._stored_bytes + sum(map(_size_bytes, rows)))))
         return rows
 
-    def finalize(self, tx: Transaction, position: int) -> None:
-        """Flush, and make a marked position final if a transaction commits."""
-        if position:
-            self.flush()
-            tx.put(STEPS_FAMILY, self._keys.final, _FINAL.pack(position, False))
+    def finalize(self, position: int) -> list[_Row]:
+        """Flush, and return the rows that make a marked position final."""
+        if not position:
+            return []
+        self.flush()
+        return [(self._keys.final, _FINAL.pack(position, False))]
 
     def _on_checkpoint(self, tx: Transaction, _checkpoint: bytes) -> None:
         """Make the output final, except between a workflow's steps, where the code runs again in any case.

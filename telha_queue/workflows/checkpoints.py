@@ -82,12 +82,12 @@ class Checkpoints:
         self._running = number.to_bytes(4) + name.encode()
         self.is_hidden |= self._owner not in (None, self._running)
 
-    def after_step(self, tx: Transaction) -> None:
-        """Record that it has returned or raised. `tx` stores that outcome."""
-        if self._unwritten is not None:
-            tx.put(STEPS_FAMILY, self._rows.checkpoint, self._unwritten)
+    def after_step(self) -> list[tuple[bytes, bytes]]:
+        """Record that it has returned or raised, and return the rows to store with that outcome."""
+        rows = [] if self._unwritten is None else [(self._rows.checkpoint, self._unwritten)]
         self._running = self._unwritten = None
         self.is_hidden |= self._owner is not None
+        return rows
 
     def _on_checkpoint(self, tx: Transaction, checkpoint: bytes) -> None:
         if self.before_save is not None:

@@ -7,6 +7,7 @@ import inspect
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from datetime import datetime, timedelta
 from functools import partial
+from types import CoroutineType
 from typing import TYPE_CHECKING, Any, Literal, NoReturn, ParamSpec, TypeVar, overload
 from uuid import UUID
 
@@ -73,7 +74,7 @@ class _BaseFlow:
 
     def _end_step(self, value_format: TypedFormat, step: Step, value: object) -> Step:
         with self._replay.halting():
-            if inspect.iscoroutine(value):
+            if type(value) is CoroutineType:
                 value.close()
                 raise InvalidStep(f"step {step.name!r} returned a coroutine; declare the workflow with async def")
             try:
@@ -329,6 +330,7 @@ class AsyncFlow(_BaseFlow):
       never wait for another. A stopping worker likewise stores the running steps first.
     - An error counts as handled once a step is called in its `except` or `finally` block, or by the workflow's own
       task after the branches have ended. Until then, if the workflow fails with it, the next attempt runs its step.
+      Within a branch, therefore, react to an error in `except`, and not through `return_exceptions=True`.
     - The attempts are reset once the steps that ran together at the start of an attempt are all stored.
     - The other methods wait until no `step` is in progress, and a suspension stops all branches. Two calls that would
       wait at once raise InvalidStep, as do `added` and `removed` in a branch.

@@ -88,7 +88,7 @@ def bounded(value: Any) -> Any:
 
 def call_digest(function: object, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> str:
     """Return the digest of a call's plain-data arguments. It reads a bounded number of their members."""
-    if type(function) is not FunctionType:
+    if type(function) is not FunctionType:  # a plain function binds no arguments
         args, kwargs = arguments_of(function, args, kwargs)
     if (key := fingerprint(args, kwargs, fields_of, _plain_form)) is None:
         return _digest_arguments(args, kwargs)

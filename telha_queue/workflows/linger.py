@@ -41,8 +41,7 @@ def linger(replay: Replay, step: Step, is_over: Callable[[], bool] = lambda: Fal
     with lingering.place(job) as has_place:
         if not has_place:
             return False
-        with replay.writing() as tx:
-            replay.put_open(tx, step)
+        job._write_rows(replay.open_rows(step))
         watch = lingering.watch(job, lambda: oldest_signal(replay.rows, step))
         with watch if step.signals else nullcontext(threading.Event()) as arrival:
             replay.is_lingering = True

@@ -104,6 +104,8 @@ class Replay:
         self.defer_counts: Counter[tuple[str, str]] = Counter()
         """How often this run has called `defer`, by name and input."""
         self._has_ordered_sets = self._has_stored = False
+        self._resets_attempts = True
+        """Whether the step that is being stored does so, or else the last one has. Only overlap clears it."""
         self._warnings = WarnOnce(log)
         self._progress = Progress(job)
         self._output = output_of(job)
@@ -150,9 +152,7 @@ class Replay:
     def delete_rows(self, keys: Iterable[bytes]) -> None:
         """Delete any number of rows under the lease."""
         for batch in batches(keys):
-            with self.writing() as tx:
-                for key in batch:
-                    tx.delete(STEPS_FAMILY, key)
+            self.job._write_rows([(key, None) for key in batch])
 
     def _await_clean_up(self) -> None:
         """After a retry, suspend until the jobs that were deferred before it have ended. They could undo new steps."""
@@ -378,9 +378,7 @@ class Replay:
             self._order.after_step()
             step = self._failures.record(step, error, invalid_signal)
             try:
-                with self.writing() as tx:
-                    self._checkpoints.after_step(tx)
-                    self.put_open(tx, step)
+                self.job._write_rows([*self._checkpoints.after_step(), *self.open_rows(step)])
             except JobError as write_error:  # the step's own error matters more
                 if isinstance(write_error, LeaseConflict):
                     raise
@@ -440,19 +438,17 @@ class Replay:
         # What follows a failure is emitted again on resuming.
         position = self._output.mark() if step.exception is None else step.output
         step, row = self._encode(step, output=position, ended_at=self.queue.now_us(), **fields)
+        writes: list[tuple[bytes, bytes | None]] = [(self.rows.step(step.number), row), *rows]
+        writes += self._checkpoints.after_step()
+        if step.type == "restart":
+            writes.append((self.rows.rewind, (2).to_bytes(4)))
+        if self._history.has_open_row:
+            writes.append((self.rows.open_step, None))
+        if consumed_key is not None:
+            writes.append((consumed_key, None))
         try:
-            with self.writing(is_progress=True) as tx:
-                tx.put(STEPS_FAMILY, self.rows.step(step.number), row)
-                for key, value in rows:
-                    tx.put(STEPS_FAMILY, key, value)
-                self._checkpoints.after_step(tx)
-                if step.type == "restart":
-                    tx.put(STEPS_FAMILY, self.rows.rewind, (2).to_bytes(4))
-                self._output.finalize(tx, step.output)
-                if self._history.has_open_row:
-                    tx.delete(STEPS_FAMILY, self.rows.open_step)
-                if consumed_key is not None:
-                    tx.delete(STEPS_FAMILY, consumed_key)
+            writes += self._output.finalize(step.output)
+            self.job._write_rows(writes, resets_attempts=self._resets_attempts)
         except PayloadTooLarge as error:
             raise InvalidStep(
                 f"the value of step {step.name!r} cannot be stored: {error}; store it elsewhere and return a reference"
@@ -505,17 +501,23 @@ class Replay:
         raise Suspended
 
     def put_open(self, tx: Transaction, step: Step) -> None:
-        """Add the row of a step that has not ended to a transaction."""
+        """Add `open_rows` to a transaction."""
+        for key, value in self.open_rows(step):
+            tx.put(STEPS_FAMILY, key, value)
+
+    def open_rows(self, step: Step) -> list[tuple[bytes, bytes]]:
+        """Return the rows of a step that has not ended. The caller must write them."""
         if self.job._output is not None and step.type == "step" and step.number > self._last_number + 1:
-            return  # the row of a removed wait must stay, since it marks the end of the final output
+            return []  # the row of a removed wait must stay, since it marks the end of the final output
         self._history.has_open_row = True
-        tx.put(STEPS_FAMILY, self.rows.open_step, self._encode(step)[1])
+        rows = [(self.rows.open_step, self._encode(step)[1])]
         if step.type != "step":  # a later run replays up to this row
-            self._output.finalize(tx, step.output)
+            rows += self._output.finalize(step.output)
+        return rows
 
     def writing(self, *, is_progress: bool = False) -> AbstractContextManager[Transaction]:
         """Open a transaction that commits only while this run holds the lease."""
-        return self.job._fenced(resets_attempts=is_progress)
+        return self.job._fenced(resets_attempts=is_progress and self._resets_attempts)
 
     # Ending the run
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Protocol
 
-from telha_queue.transaction import Transaction
 from telha_queue.worker import Job
 from telha_queue.worker.output_writer import OutputWriter
 
@@ -52,7 +51,7 @@ class RunOutput(Protocol):
 
     def rewind(self, to: int) -> None: ...
 
-    def finalize(self, tx: Transaction, position: int) -> None: ...
+    def finalize(self, position: int) -> list[tuple[bytes, bytes]]: ...
 
 
 class _NoOutput:
@@ -72,8 +71,8 @@ class _NoOutput:
     def rewind(self, to: int) -> None:
         pass
 
-    def finalize(self, tx: Transaction, position: int) -> None:
-        pass
+    def finalize(self, position: int) -> list[tuple[bytes, bytes]]:
+        return []
 
 
 def output_of(job: Job) -> RunOutput:

@@ -14,6 +14,7 @@ from telha_queue.worker import Job
 from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.workflows.checkpoints import Checkpoints
 from telha_queue.workflows.flow import AsyncFlow, Flow, outcome_of
+from telha_queue.workflows.overlap.branches import awaited_outcome
 from telha_queue.workflows.overlap.replay import OverlappingReplay
 from telha_queue.workflows.replay import InvalidStep, Replay, Suspended
 from telha_queue.workflows.restarts import current_arguments
@@ -70,12 +71,6 @@ async def run_workflow_async(
             await flow._branches.close(is_cancelled=is_cancelled)
             _flow.reset(token)
 
-    async def outcome() -> tuple[Any, BaseException | None]:
-        try:
-            return await call(), None
-        except BaseException as error:  # noqa: BLE001  # `conclude` raises it
-            return None, error
-
     async def conclude(returned: Any, error: BaseException | None) -> Any:
         try:
             if replay.blocks_to_conclude(error):
@@ -91,7 +86,7 @@ async def run_workflow_async(
         begin_run = partial(OverlappingReplay, job, checkpoints, retries_before_except=retries_before_except)
         replay = await asyncio.to_thread(begin_run)
         while True:
-            value: R | None = await conclude(*await outcome())
+            value: R | None = await conclude(*await awaited_outcome(call))
             if not replay.has_restarted:
                 return value
             replay = await asyncio.to_thread(begin_run, follows_restart=True)

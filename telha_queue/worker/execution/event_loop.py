@@ -17,7 +17,7 @@ from contextvars import Context, ContextVar, copy_context
 from functools import partial
 from traceback import FrameSummary
 from typing import Any, Generic, TypeVar, cast
-from weakref import WeakSet
+from weakref import WeakKeyDictionary
 
 from telha_queue._internal.platform import after_fork
 from telha_queue.worker.execution.forks import ForkBoundary, exit_child
@@ -147,7 +147,12 @@ def _deliverable(error: BaseException) -> BaseException:
     return wrapper
 
 
-_loops: WeakSet[asyncio.AbstractEventLoop] = WeakSet()
+_loops: WeakKeyDictionary[asyncio.AbstractEventLoop, LoopExecutor] = WeakKeyDictionary()
+
+
+def default_executor(loop: asyncio.AbstractEventLoop) -> LoopExecutor | None:
+    """Return the executor with which a `LoopThread` has opened a loop, or None for any other loop."""
+    return _loops.get(loop)
 
 
 def _guard_inherited_loops() -> None:
@@ -282,7 +287,7 @@ class LoopThread:
     def _open_loop(self) -> asyncio.AbstractEventLoop:
         loop = asyncio.new_event_loop()
         loop.set_default_executor(self._executor)  # closing the loop shuts it down
-        _loops.add(loop)
+        _loops[loop] = self._executor
         return loop
 
     def _run(self, loop: asyncio.AbstractEventLoop) -> None:

@@ -12,5 +12,6 @@ stretch is stored when it ends, with the next number and with `Step.overlaps`.
     stretch    the state of the current stretch
     unused     the stored steps that no call has taken
     output     the live output of steps that run together
+    writes     runs the calls that may block in a thread, one at a time
     calls      the state of one call
 """

@@ -4,19 +4,18 @@ from __future__ import annotations
 
 import asyncio
 import sys
-from collections import deque
 from collections.abc import Awaitable, Callable
-from contextvars import ContextVar, copy_context
+from contextvars import ContextVar
 from functools import partial
 from itertools import count
 from operator import itemgetter
 from typing import Any, TypeVar
 
-from telha_queue.worker.execution.event_loop import LoopExecutor
 from telha_queue.worker.monitoring import tracing
 from telha_queue.workflows.inputs import Call
 from telha_queue.workflows.overlap.calls import FlowCall, RaisedError, branch_position, branch_turns, running_call
 from telha_queue.workflows.overlap.replay import ONE_AT_A_TIME, OverlappingReplay
+from telha_queue.workflows.overlap.writes import Writes
 from telha_queue.workflows.replay import InvalidStep, Suspended
 from telha_queue.workflows.steps import Step
 
@@ -50,9 +49,8 @@ class Branches:
         self._waiting: set[FlowCall] = set()
         """The calls that may suspend the workflow."""
         self._steps_in_progress = 0
-        self._writes: deque[tuple[Callable[[], Any], asyncio.Future[Any]]] = deque()
-        self._write: asyncio.Future[Any] | None = None
-        self._executor: LoopExecutor | None = None
+        self._writer = Writes()
+        self._writes = self._writer.pending
         self._orders = count(1)
         self._beginning = asyncio.Lock()
         """Lets one step at a time wait for its turn, so that a write does not wake thousands."""
@@ -78,6 +76,8 @@ class Branches:
         """Return the stored step of any call, if finding it does not block."""
         if self.is_in_branch:
             branch_position.set((step_type, name, digest))
+        elif not self._replay.may_take((step_type, name, digest)):
+            return None
         call, identity = self._new_call(name, digest), (step_type, name, digest)
         await self._until(lambda: not (self._writes and self._replay.may_take(identity)), call)
         if self._writes or self._is_closed or (step := self._replay.take_for(call, identity)) is None:
@@ -180,7 +180,7 @@ class Branches:
 
     async def _shielded(self, call: FlowCall, run: Callable[[], Awaitable[Any]]) -> Any:
         """Await a function in a task of its own, so that it is stored even if a sibling's error cancels its call."""
-        inner, lost = asyncio.create_task(_outcome_of(run)), None
+        inner, lost = asyncio.create_task(awaited_outcome(run)), None
         while not inner.done():
             try:
                 await asyncio.wait([inner])
@@ -282,7 +282,8 @@ class Branches:
         if self._calls:
             replay.begin_stretch()
         self._calls[call] = None
-        self._steps_in_progress += digest is not None
+        if digest is not None:
+            self._steps_in_progress += 1
         return call
 
     async def _let_siblings_call(self, call: FlowCall) -> None:
@@ -322,7 +323,8 @@ class Branches:
 
     def _leave(self, call: FlowCall) -> None:
         del self._calls[call]
-        self._steps_in_progress -= call.digest is not None
+        if call.digest is not None:
+            self._steps_in_progress -= 1
         self._failing.discard(call)
         self._waiting.discard(call)
         self._notify()
@@ -373,36 +375,12 @@ class Branches:
         if self._sleepers and not self._writes and not (self._running and self._failing):
             _wake(self._sleepers)
 
-    def _submit(self, blocking: Callable[..., R], *args: Any) -> asyncio.Future[R]:
-        """Call a function in a thread after those submitted earlier, even if the returned future is cancelled."""
-        result = asyncio.get_running_loop().create_future()
-        self._writes.append((partial(copy_context().run, blocking, *args), result))
-        if len(self._writes) == 1:
-            self._start_write()
-        return result
+    def _submit(self, blocking: Callable[[], R]) -> asyncio.Future[R]:
+        return self._writer.submit(blocking, self._notify, overlaps=self._replay.stretch is not None)
 
     def _write_later(self, blocking: Callable[..., object], *args: Any) -> None:
         """Like `_submit`, for a function that reports its errors by halting the run."""
-        self._submit(blocking, *args).cancel()
-
-    def _start_write(self) -> None:
-        if self._executor is None and self._replay.stretch is not None:
-            self._executor = LoopExecutor(0)  # the default one may be full of the steps' own functions
-        self._write = asyncio.get_running_loop().run_in_executor(self._executor, self._writes[0][0])
-        self._write.add_done_callback(self._on_written)
-
-    def _on_written(self, write: asyncio.Future[Any]) -> None:
-        (_, result), self._write = self._writes.popleft(), None
-        if write.cancelled():
-            result.cancel()
-        elif (error := write.exception()) is not None:
-            if not result.done():
-                result.set_exception(error)
-        elif not result.done():
-            result.set_result(write.result())
-        if self._writes:
-            self._start_write()
-        self._notify()
+        self._submit(partial(blocking, *args)).cancel()
 
     # Ending the run
 
@@ -420,13 +398,8 @@ class Branches:
         for call in self._calls:
             if call.task is not None:
                 call.task.cancel()
-        while len(self._writes) > 1:
-            self._writes.pop()[1].cancel()
-        if self._write is not None:
-            self._write.cancel()  # lets the executor replace a thread that hangs
-        if self._executor is not None:
-            self._executor.shutdown()
-            self._executor = None
+        self._writer.abandon()
+        self._notify()
 
 
 def _wake(sleepers: list[_Sleeper]) -> None:
@@ -436,8 +409,8 @@ def _wake(sleepers: list[_Sleeper]) -> None:
     sleepers.clear()
 
 
-async def _outcome_of(run: Callable[[], Awaitable[Any]]) -> tuple[Any, BaseException | None]:
-    """A task changes some exceptions, and lets SystemExit stop the loop."""
+async def awaited_outcome(run: Callable[[], Awaitable[Any]]) -> tuple[Any, BaseException | None]:
+    """Like `outcome_of`. An asyncio task would change some exceptions, and let SystemExit stop the loop."""
     try:
         return await run(), None
     except BaseException as error:  # noqa: BLE001  # the caller raises it

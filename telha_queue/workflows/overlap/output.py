@@ -14,7 +14,6 @@ from collections import Counter, deque
 from collections.abc import Sequence
 from zlib import crc32
 
-from telha_queue.transaction import Transaction
 from telha_queue.worker.output_writer import MAX_OUTPUT_BYTES, OutputWriter
 
 _CHECKSUM_CHARACTERS = 8
@@ -177,6 +176,6 @@ class SharedOutput:
         """See `OutputWriter`."""
         self._writer.rewind(to)
 
-    def finalize(self, tx: Transaction, position: int) -> None:
+    def finalize(self, position: int) -> list[tuple[bytes, bytes]]:
         """See `OutputWriter`."""
-        self._writer.finalize(tx, position)
+        return self._writer.finalize(position)

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from contextlib import AbstractContextManager, suppress
+from contextlib import suppress
 from typing import Any, NoReturn
 
-from telha_queue.transaction import Transaction
 from telha_queue.worker import Job
 from telha_queue.worker.output_writer import OutputWriter
 from telha_queue.workflows.checkpoints import Checkpoints
@@ -47,8 +46,6 @@ class OverlappingReplay(Replay):
         self._highest = 0
         self._turn_takers = Callers()
         self._first_round: FirstRound | None = None
-        self._resets_attempts = True
-        """Whether the step that is being stored does so, or else the last one has."""
         super().__init__(job, checkpoints, **options)
         self._shared: SharedOutput | None = None
         if isinstance(self._output, OutputWriter):
@@ -197,8 +194,7 @@ class OverlappingReplay(Replay):
         self.raised.clear()
         if not self._resets_attempts:
             self._resets_attempts = True
-            with self.writing(is_progress=True):
-                pass
+            self.job._write_rows([], resets_attempts=True)
         self._warn_if_alike(call, step)
 
     def _reject_alike(self, stretch: Stretch, call: FlowCall, step: Step) -> None:
@@ -373,10 +369,9 @@ class OverlappingReplay(Replay):
                 fields["emitted"] = step.emitted + self._shared.checksums
         return super()._encode(step, **fields)
 
-    def put_open(self, tx: Transaction, step: Step) -> None:
-        """See `Replay.put_open`. There is one such row, and a waiting step needs it more than a failed one."""
-        if self.unused.open_step is None:
-            super().put_open(tx, step)
+    def open_rows(self, step: Step) -> list[tuple[bytes, bytes]]:
+        """See `Replay.open_rows`. There is one open step, and a waiting step needs it more than a failed one."""
+        return super().open_rows(step) if self.unused.open_step is None else []
 
     def _is_stopping(self) -> bool:
         return super()._is_stopping() and not self._begun
@@ -397,10 +392,6 @@ class OverlappingReplay(Replay):
                 identities.append(identity_of(self._history.failed))
             self._first_round = FirstRound(identities)
         return self._first_round.is_complete_with(step)
-
-    def writing(self, *, is_progress: bool = False) -> AbstractContextManager[Transaction]:
-        """See `Replay.writing`."""
-        return super().writing(is_progress=is_progress and self._resets_attempts)
 
     # What the job asks of its workflow
 
