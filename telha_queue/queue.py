@@ -799,6 +799,8 @@ class Queue(QueueBase):
         key = None if scope is None else scope_key(scope)
         pairs, wait_us = kind_filter(kinds), check.duration_us("wait_secs", wait_secs)
         wait_ready(key, pairs, check.integer("ticket", ticket, 0, MAX_TICKET), wait_us, self._engine, self._now_us)
+        if self._is_closed or not self._engine.capabilities.remote:  # a round trip would delay the job
+            self._engine.ready_ticket(key)  # raises StoreClosed if close() ended the sleep
 
     def next_due(self, scope: Scope | None, kinds: KindArgument, ticket: int) -> int | None:
         """Return the earliest `not_before` of the jobs that were still delayed when `ticket` was issued, or None."""

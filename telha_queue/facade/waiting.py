@@ -84,7 +84,6 @@ def wait_ready(scope: bytes | None, kinds: Kinds, ticket: int, wait_us: int, eng
         if due_us is not None:
             wait_us = min(wait_us, max(due_us - now_us(), 0))
     engine.wait_ready(scope, kinds, ticket & _COUNTER_MASK, wait_us)
-    engine.ready_ticket(scope)  # raises StoreClosed if close() ended the sleep
 
 
 def read_again(read: Callable[..., T], *arguments: object) -> T:

@@ -49,23 +49,23 @@ def deliver(job: Job, job_id: str, name: str, value: Any) -> None:
         encoded = JSON.encode_result(value)
     except InvalidArgument as error:
         raise BadPayload(str(error)) from None
-    rows = Rows(job.queue, job.scope, _parse_id(job_id))
+    rows = Rows(job.queue, job.scope, workflow_id := _parse_id(job_id))
     key, is_stored = rows.signal(name, job.record), job.durable_continuation is not None
     written = {key: encoded}
-    if (sender_key := key_of(job.record, _parse_id(job_id))) is not None:
+    if (sender_key := key_of(job.record, workflow_id)) is not None:
         written[rows.receipt(sender_key)] = encode_receipt(job.record, job.queue.config)
     if not is_stored:
-        if sender_key is not None and _repeats_signal(job, _parse_id(job_id), rows, sender_key):
+        if sender_key is not None and _repeats_signal(job, workflow_id, rows, sender_key):
             return
         with job.queue.transaction() as tx:
             tx.checkpoint(job.record, b"stored", durable=True)
             for row in written.items():
                 tx.put(STEPS_FAMILY, *row)
     if (lingering := job._task.limits.lingering) is not None:
-        lingering.notify(_parse_id(job_id))
-    workflow = find_job(job, _parse_id(job_id))
+        lingering.notify(workflow_id)
+    workflow = find_job(job, workflow_id)
     if workflow is not None and workflow.state is not JobState.COMPLETED:
-        _wake_if_ready(job, workflow, rows)
+        _wake_if_ready(job, workflow, rows, None if is_stored else name)
     elif rows.get(key) is not None:
         with job.queue.transaction() as tx:
             tx.checkpoint(job.record, b"stored", durable=True)
@@ -165,16 +165,18 @@ def oldest_signal(rows: Rows, step: Step) -> StoredSignal | None:
     return min((each for each in found if step.until is None or each.sent_at <= step.until), default=None)
 
 
-def _wake_if_ready(job: Job, workflow: JobRecord, rows: Rows) -> None:
+def _wake_if_ready(job: Job, workflow: JobRecord, rows: Rows, new_signal: str | None = None) -> None:
     """A workflow that is running either sees the signal, or enqueues another wake job. A backoff is kept."""
-    if is_released(workflow) and (CLEAN_UP_HEADER in job.headers or _settle_wait(job, workflow, rows)):
+    if is_released(workflow) and (CLEAN_UP_HEADER in job.headers or _settle_wait(job, workflow, rows, new_signal)):
         make_due(job, workflow.job_id)
 
 
-def _settle_wait(job: Job, workflow: JobRecord, rows: Rows) -> bool:
+def _settle_wait(job: Job, workflow: JobRecord, rows: Rows, new_signal: str | None) -> bool:
     """Return whether a wait may be over. Cancels the children that no longer count, since they may fill every slot."""
     if (step := read_open_step(rows)) is None or step.error is not None:
         return False
+    if new_signal in step.signals:
+        return True
     children = children_at(job.queue, job.scope, workflow.job_id, step, range(step.enqueued))
     if is_late := step.until is not None and step.until <= job.queue.now_us():
         cancel_children(job.queue, job.scope, workflow.job_id, step, DEADLINE_PASSED)

@@ -81,12 +81,13 @@ class History:
 
         The cached steps are valid if the last of them is unchanged, since it names its lease.
         """
+        rows = self._scan(after=0)
         if (prefix := cache.take(self._rows.steps)) is not None:
-            row = self._rows.get(self._rows.step(prefix.steps[-1].number))
-            if row is not None and decode_step(row) == prefix.steps[-1]:
-                self._prefix = prefix
+            from_last = self._scan(after=prefix.steps[-1].number - 1)
+            if (first := next(from_last, None)) is not None and decode_step(first[1]) == prefix.steps[-1]:
+                self._prefix, rows = prefix, from_last
                 self.ahead.extend(prefix.steps)
-        self._unread = self._read(self.ahead[-1].number if self.ahead else 0)
+        self._unread = self._read(rows)
         uncached = next(self._unread, None)
         if uncached is not None:
             self.ahead.append(uncached)
@@ -115,8 +116,12 @@ class History:
         """Add all remaining steps to `ahead`."""
         self.ahead.extend(self._unread)
 
-    def _read(self, after: int) -> Iterator[Step]:
-        for _, row in self._rows.scan(self._rows.steps, PAGE_STEPS, self._rows.step(after)):
+    def _scan(self, after: int) -> Iterator[tuple[bytes, bytes]]:
+        """It reads nothing until it is iterated."""
+        return self._rows.scan(self._rows.steps, PAGE_STEPS, self._rows.step(after))
+
+    def _read(self, rows: Iterator[tuple[bytes, bytes]]) -> Iterator[Step]:
+        for _, row in rows:
             step = decode_step(row)
             if step.ended_at is None:
                 self.has_open_row = True

@@ -169,18 +169,20 @@ class _Mailbox:
         self.signal, self.undelivered = oldest_signal(self._rows, self._step), None
         sent_by_us = until if self.signal is None else self.signal.sent_at
         if sent_by_us is not None and self.is_decided:
-            self.undelivered = next(_undelivered(self._job, sent_by_us), None)
+            self.undelivered = next(_undelivered(self._job, sent_by_us, self.signal), None)
             self.signal = oldest_signal(self._rows, self._step)  # an earlier one may have been delivered meanwhile
         return self.is_decided
 
 
-def _undelivered(job: Job, sent_by_us: int) -> Iterator[JobRecord]:
+def _undelivered(job: Job, sent_by_us: int, stored: StoredSignal | None) -> Iterator[JobRecord]:
     """Yield the jobs that have yet to store a signal that was sent to this workflow by a time."""
     for state in (JobState.LEASED, JobState.PENDING, JobState.LEASED):  # a job can move either way between two reads
         counts = job.queue.counts(job.scope, Exact(SIGNAL_KIND))
-        if not counts[JobState.PENDING] + counts[JobState.LEASED]:
+        if not (unfinished := counts[JobState.PENDING] + counts[JobState.LEASED]):
             return
         for sender in _urgent_jobs(job, state, sent_by_us) if counts[state] else ():
+            if unfinished == 1 and stored is not None and stored.key.endswith(sender.job_id.bytes):
+                return  # it existed before the count and is still unfinished, so there was no other
             is_postponed = sender.not_before is not None and not sender.lease_generation  # by its producer
             if sender.durable_continuation is None and not is_postponed and recipient(sender) == job.job_id:
                 yield sender

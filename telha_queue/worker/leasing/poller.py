@@ -120,6 +120,8 @@ class Poller:
         self._on_error = on_error
         self._awaits_signals = awaits_signals
         self._is_asleep = False
+        self._was_woken = False
+        """Whether a remote queue has ended the last sleep early. The ticket of any other costs no call."""
         self._wakes_on_capacity = False
         self._poll_finished = threading.Condition()
         self._polls_started = 0
@@ -256,7 +258,8 @@ class Poller:
             self._polls_started += 1
             self._poll_requested = False
         # A ticket can cost a round trip, and is needed only to wait for jobs.
-        ticket = None if self._is_saturated and self._is_store_up else self._queue.ready_ticket(self._scope)
+        expects_jobs, self._was_woken = self._is_saturated or self._was_woken, False
+        ticket = None if expects_jobs and self._is_store_up else self._queue.ready_ticket(self._scope)
         version = self._slots.version
         found_jobs, unfilled_kinds = self._fill_slots(version)
         self._is_saturated = not unfilled_kinds
@@ -350,7 +353,10 @@ class Poller:
         self._is_asleep = True
         try:
             if self._slots.version == version and not self._must_stay_awake():
+                deadline = time.monotonic() + wait_secs
                 self._queue.wait_ready(self._scope, unfilled_kinds, ticket, wait_secs)
+                is_early = time.monotonic() < deadline and self._slots.version == version
+                self._was_woken = is_early and self._queue._engine.capabilities.remote
         finally:
             self._is_asleep = self._wakes_on_capacity = False
 
