@@ -209,3 +209,39 @@ def test_periodic_task_has_its_cost_and_cannot_debounce(clock):
 def test_task_rejects_a_bad_cost(cost):
     with pytest.raises(ConfigError, match="cost must be"):
         task("work", cost=cost)
+
+
+def test_lease_in_flight_starts_no_released_job(queue, start_worker, monkeypatch):
+    calls, leases = [], []
+    is_leasing, is_throttling, has_leased = (threading.Event() for _ in range(3))
+    lease_many, throttle = type(queue).lease_many, type(queue).throttle
+
+    def slow_lease(*args, **kwargs):
+        leases.append(None)
+        if len(leases) != 2:
+            return lease_many(*args, **kwargs)
+        is_leasing.set()
+        assert is_throttling.wait(TIMEOUT_SECS)
+        jobs = lease_many(*args, **kwargs)
+        has_leased.set()
+        return jobs
+
+    def slow_throttle(*args, **kwargs):
+        is_throttling.set()
+        assert has_leased.wait(TIMEOUT_SECS)
+        return throttle(*args, **kwargs)
+
+    @task("work")
+    def work(job):
+        calls.append(job.scope)
+        if len(calls) == 1:
+            assert is_leasing.wait(TIMEOUT_SECS)
+            raise Throttled
+
+    monkeypatch.setattr(type(queue), "lease_many", slow_lease)
+    monkeypatch.setattr(type(queue), "throttle", slow_throttle)
+    monkeypatch.setattr("telha_queue.worker.leasing.outcome_writer._LINGER_SECS", 0.2)  # one batch
+    for _ in range(3):
+        work.enqueue(queue, ACME)
+    assert start_worker(work, concurrency=1, prefetch=8).wait_idle(TIMEOUT_SECS)
+    assert calls == [ACME]

@@ -238,6 +238,8 @@ class OutcomeWriter:
             if job.write_result is None and type(job.outcome) is not Requeued and not job._has_committed
         ]
         self._write_endings(unwritten, self._maybe_applied)
+        for job in filter(_is_throttled, batch):  # a released job could otherwise be leased before its cooldown exists
+            self._write([job], self._release)
         self._write([job for job in batch if _is_plain_release(job)], self._release_together)
         for job in batch:
             if isinstance(job.outcome, Requeued) and not job._has_committed and job.write_result is None:
@@ -417,6 +419,10 @@ def requeue(queue: Queue, record: JobRecord, outcome: Requeued) -> JobRecord:
                 record.job_id, record.kind,
             )  # fmt: skip
     return queue.release(record, delay_secs=outcome.delay_secs)
+
+
+def _is_throttled(job: RunningJob) -> bool:
+    return isinstance(job.outcome, Requeued) and job.outcome.is_throttled and not job._has_committed
 
 
 def _is_plain_release(job: RunningJob) -> bool:
