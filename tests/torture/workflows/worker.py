@@ -39,14 +39,15 @@ class Workload:
 
     def __init__(self, location: str, folder: Path, output: Any = None) -> None:
         self.app, self._folder = App(location, config=CONFIG), folder
+        linger_secs = random.choice([0, 0.5])  # workers differ, as during a deploy
         self.tasks = {
             "leaf": self.app.task("leaf", output=output)(self._leaf),
             "racer": self.app.task("racer", output=output)(self._leaf),
             "absent": self.app.task("absent")(self._leaf).options(delay_secs=86_400),
             "doomed": self.app.task("doomed")(self._doomed),
             "deferred": self.app.task("deferred")(self._deferred),
-            "sync": self.app.workflow("sync", output=output)(self._run),
-            "async": self.app.workflow("async", output=output)(self._run_async),
+            "sync": self.app.workflow("sync", output=output, linger_secs=linger_secs)(self._run),
+            "async": self.app.workflow("async", output=output, linger_secs=linger_secs)(self._run_async),
         }
 
     def serve(self) -> None:
