@@ -6,7 +6,7 @@ from itertools import pairwise
 
 import pytest
 
-from telha_queue import App, AsyncFlow, Flow, current_job
+from telha_queue import App, AsyncFlow, Flow, QueueConfig, current_job
 from telha_queue.app import Workflow
 from telha_queue.errors import JobFailed, NotEnded
 from telha_queue.worker import Permanent
@@ -112,3 +112,12 @@ def test_backoff_counts_from_the_last_stored_step(app: App) -> None:
     with app.testing():
         run.enqueue().result(3600)
     assert [(after - before) / 1e6 for before, after in pairwise(times_us)] == [1, 2, 0, 1, 2]
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize(("limit_mib", "value_mib"), [(1, 1), (32, 16)], ids=["payload limit", "transaction limit"])
+def test_value_beyond_either_size_limit_is_invalid(limit_mib: int, value_mib: int) -> None:
+    app = App("unused", config=QueueConfig(max_payload_bytes=limit_mib << 20))
+    large = app.workflow("large")(lambda flow: len(flow.step("fill", lambda: "x" * (value_mib << 20))))
+    with app.testing(), pytest.raises(JobFailed, match="the value of step 'fill' cannot be stored"):
+        large.enqueue().result(0)
