@@ -83,8 +83,11 @@ def install_command(extra: str) -> str:
     command, distributions = _installer(), list(metadata.distributions(name=_DISTRIBUTION))
     declared = distributions[0].requires if distributions else None
     requirements = sorted(set(_requirements(declared or [], extra)))
-    if sysconfig.get_config_var("Py_GIL_DISABLED") and any(each.startswith("grpcio") for each in requirements):
-        return "use a standard build of Python, because grpcio has no wheel for the free-threaded build"
+    if sysconfig.get_config_var("Py_GIL_DISABLED"):
+        if any(each.startswith("grpcio") for each in requirements):
+            return "use a standard build of Python, because grpcio has no wheel for the free-threaded build"
+        # psycopg-binary has none either, but plain psycopg uses the system's libpq.
+        requirements = [each.replace("psycopg[binary]", "psycopg") for each in requirements]
     return shlex.join(command + (requirements or [f".[{extra}]"]))  # without metadata, this is an uninstalled checkout
 
 

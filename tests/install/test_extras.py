@@ -42,6 +42,14 @@ def test_grpcio_is_not_suggested_on_a_free_threaded_build(tmp_path: Path, monkey
     assert shlex.split(install_command("cli")) == [*PIP, "click>=8"]
 
 
+@pytest.mark.parametrize(("is_free_threaded", "expected"), [(0, "psycopg[binary]>=3"), (1, "psycopg>=3")])
+def test_binary_psycopg_needs_the_gil(tmp_path: Path, monkeypatch, is_free_threaded: int, expected: str) -> None:
+    (tmp_path / "METADATA").write_text(METADATA + 'Requires-Dist: psycopg[binary]>=3; extra == "postgres"')
+    monkeypatch.setattr(metadata, "distributions", lambda name: [metadata.PathDistribution(tmp_path)])
+    monkeypatch.setitem(sysconfig.get_config_vars(), "Py_GIL_DISABLED", is_free_threaded)
+    assert shlex.split(install_command("postgres")) == [*PIP, expected]
+
+
 def test_uninstalled_checkout(monkeypatch) -> None:
     monkeypatch.setattr(metadata, "distributions", lambda name: [])
     assert shlex.split(install_command("cli")) == [*PIP, ".[cli]"]
