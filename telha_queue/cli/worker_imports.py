@@ -6,11 +6,11 @@ import builtins
 import os
 import sys
 from contextlib import suppress
-from importlib import import_module
 from traceback import extract_tb
 from types import ModuleType
 from typing import TYPE_CHECKING
 
+from telha_queue._internal.eager_imports import import_eagerly
 from telha_queue.cli.exits import CommandError, code_of
 from telha_queue.errors import JobError
 
@@ -75,7 +75,7 @@ def _import_module(module_name: str) -> ModuleType:
         if sys.path[:1] != [os.getcwd()]:  # console scripts do not get the current directory on sys.path
             sys.path.insert(0, os.getcwd())
     try:
-        return import_module(module_name)
+        return import_eagerly(module_name)
     except ModuleNotFoundError as error:
         if error.name is None or not f"{module_name}.".startswith(f"{error.name}."):
             raise _import_error(module_name, error) from error  # the module exists, but one of its imports does not

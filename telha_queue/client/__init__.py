@@ -19,9 +19,9 @@ unresponsive one delays the job by 20 ms.
 
 from __future__ import annotations
 
-from importlib import import_module
 from typing import TYPE_CHECKING
 
+from telha_queue._internal.eager_imports import import_eagerly
 from telha_queue._internal.extras import install_command
 from telha_queue.errors import ConfigError
 
@@ -45,9 +45,9 @@ else:
         if name not in _MODULES:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
         if name != "AsyncQueue":
-            import_module("telha_queue.wire")  # first, for its clear error if the extension is not built
+            import_eagerly("telha_queue.wire")  # first, for its clear error if the extension is not built
         try:
-            return getattr(import_module(f"{__name__}.{_MODULES[name]}"), name)
+            return getattr(import_eagerly(f"{__name__}.{_MODULES[name]}"), name)
         except ImportError as error:
             raise ConfigError(f"client dependencies are missing ({error}): {install_command('client')}") from error
 

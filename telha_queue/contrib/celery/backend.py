@@ -11,6 +11,7 @@ from collections import UserList, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from functools import cache, wraps
+from importlib import import_module
 from inspect import currentframe
 from inspect import signature as signature_of
 from itertools import islice
@@ -27,13 +28,14 @@ from kombu.utils.encoding import ensure_bytes
 from kombu.utils.functional import fxrange
 from vine import barrier  # type: ignore[import-untyped]
 
-import telha_queue.contrib.celery.transport  # noqa: F401  # so that each forked publisher does not import it
 from telha_queue.contrib.celery.chords import KEEP_SECS, Chord, Contents
 from telha_queue.contrib.celery.leases import log
 from telha_queue.contrib.celery.location import DEFAULT_PATIENCE_SECS, Location
 from telha_queue.contrib.celery.store import ExpiringStore
 from telha_queue.contrib.private_names import expect_names, warn_of_missing
 from telha_queue.errors import PayloadTooLarge, StorageError, StoreClosed, TooBusy
+
+import_module("telha_queue.contrib.celery.transport")  # so that each forked publisher does not import it
 
 Meta = dict[str, Any]
 

@@ -10,13 +10,13 @@ from __future__ import annotations
 import sys
 from collections.abc import Collection, Iterable
 from functools import cache
-from importlib import import_module
 from types import ModuleType
 from typing import Any
 
 from django.apps import apps
 from django.utils.module_loading import module_has_submodule
 
+from telha_queue._internal.eager_imports import import_eagerly
 from telha_queue.config import MAX_KIND_BYTES, MAX_KINDS
 from telha_queue.contrib.django.framework import Task
 
@@ -26,7 +26,7 @@ class Catalog:
 
     def __init__(self, alias: str, queue_names: frozenset[str], modules: tuple[str, ...]) -> None:
         names = [f"{app.name}.tasks" for app in apps.get_app_configs() if module_has_submodule(app.module, "tasks")]
-        tasks = [task for name in (*names, *modules) for task in _tasks_in(import_module(name))]
+        tasks = [task for name in (*names, *modules) for task in _tasks_in(import_eagerly(name))]
         self._declared = {task.module_path: task for task in tasks}
         kinds = {_own_kind(task) for task in tasks if task.backend == alias}
         self._candidates = sorted(kind for kind in kinds if len(kind.encode()) <= MAX_KIND_BYTES)

@@ -1,8 +1,9 @@
 """Makes a pydantic-ai agent durable in an async workflow. See docs/guides/agents.md."""
 
-from telha_queue.contrib.pydantic_ai import version  # noqa: F401  # it must be checked first
+from importlib import import_module as _import_module
 
-# isort: split
-from telha_queue.contrib.pydantic_ai.capability import TelhaDurability
+_import_module(f"{__name__}.version")  # it must be checked first
+
+from telha_queue.contrib.pydantic_ai.capability import TelhaDurability  # noqa: E402
 
 __all__ = ["TelhaDurability"]

@@ -1,3 +1,5 @@
 """Serves `telha_queue/wire/jobs.proto` over gRPC and over a local Unix socket."""
 
-import telha_queue.wire  # noqa: F401  # imported first, for its clear error if the extension is not built
+from importlib import import_module
+
+import_module("telha_queue.wire")  # first, for its clear error if the extension is not built
