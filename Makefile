@@ -25,28 +25,33 @@ help: ## List the targets
 system-packages:
 	@$(SYSTEM) $(TELHA_ROCKSDB)
 
-# The virtual environment rarely changes, so stamp files record each installation step.
+# The virtual environment rarely changes, so stamp files record each installation step. A stamp lists the packages
+# present at the time. Its step is repeated if one has gone, as after `uv sync`, which removes those it does not need.
+PACKAGES := ls .venv/lib/*/site-packages 2>/dev/null | sed -n 's/-.*[.]dist-info$$//p'
+STAMPS := $(addprefix .venv/.,made cli installed lint peers bench docs wheels)
+.PHONY: $(shell grep -lsvxF "$$($(PACKAGES))" $(STAMPS))
+
 .venv/.made: | system-packages
 	@echo "telha-queue: creating .venv; first-time setup takes a few minutes" >&2
 	@test -x $(PY) || $(PYTHON) -m venv .venv
-	@$(PIP) --version >/dev/null 2>&1 || $(PY) -m ensurepip >/dev/null # an interrupted run may leave no pip
+	@$(PIP) --version >/dev/null 2>&1 || $(PY) -m ensurepip >/dev/null # uv or an interrupted run may leave no pip
 	@$(PIP) install "setuptools>=77.0.3" "Cython>=3.2,<4"
-	@touch $@
+	@$(PACKAGES) >$@
 
 .venv/.cli: pyproject.toml .venv/.made
 	@$(INSTALL) ".[cli,typed]"
-	@touch $@
+	@$(PACKAGES) >$@
 
 .venv/.installed: pyproject.toml .venv/.made
 	@$(SYSTEM) $(TELHA_ROCKSDB) ldb || true # only some tests need it, and they report its absence
 	@echo "telha-queue: installing runtime and test dependencies" >&2
 	@$(INSTALL) ".[test,test-examples]"
-	@touch $@ .venv/.cli
+	@$(PACKAGES) | tee .venv/.cli >$@
 
 .venv/.lint: .venv/.installed
 	@echo "telha-queue: installing linters" >&2
 	@$(INSTALL) ".[dev]"
-	@touch $@
+	@$(PACKAGES) >$@
 
 # Always run setup.py: it detects stale modules itself, in about a second.
 .PHONY: compile
@@ -109,7 +114,11 @@ test-recent: ## Run recently changed test files in full, and a share of the othe
 test-matrix: .venv/.browser test-programs ## Run every test with the oldest dependencies, newest RocksDB and PostgreSQL (needs micromamba)
 	@$(SYSTEM) $(TELHA_ROCKSDB) promtool
 	@PYTHON=$(PYTHON) scripts/test-versions.sh $(ARGS)
-	@$(if $(ARGS),,$(MAKE) --no-print-directory test-django test-celery)
+	@$(if $(ARGS),,$(MAKE) --no-print-directory test-python test-django test-celery)
+
+.PHONY: test-python
+test-python: ## Run the quick suite on Python 3.15, with the newest dependencies (needs micromamba)
+	@scripts/test-python.sh $(ARGS)
 
 .PHONY: test-django
 test-django: ## Test the Django backend with Django 6 (needs micromamba, or DJANGO_PYTHON=python3.12)
@@ -146,7 +155,7 @@ torture: build ## Run the torture tests (over 3 hours) and write their report: m
 .venv/.peers: .venv/.installed
 	@$(INSTALL) ".[peers]"
 	@$(PIP) install --no-deps "bullmq>=3.4,<4"
-	@touch $@
+	@$(PACKAGES) >$@
 
 # A benchmark reports a server that is still missing.
 .PHONY: postgresql peer-servers
@@ -157,7 +166,7 @@ peer-servers:
 
 .venv/.bench: .venv/.installed
 	@$(INSTALL) ".[bench]"
-	@touch $@
+	@$(PACKAGES) >$@
 
 # pip writes the peers' bytecode. Without ours, PYTHONDONTWRITEBYTECODE would add compilation to our start-up times.
 .PHONY: bytecode
@@ -237,7 +246,7 @@ build/werror/done: setup.py $(EXT_CYTHON) $(EXT_HEADERS) | compile
 
 .venv/.docs: pyproject.toml .venv/.made
 	@$(INSTALL) ".[docs]"
-	@touch $@
+	@$(PACKAGES) >$@
 
 # The site includes Mermaid, so its diagrams work offline.
 MERMAID := 12.4.0
@@ -267,7 +276,7 @@ rocksdb: ## Build the bundled RocksDB and cache it outside the checkout (about 4
 
 .venv/.wheels: pyproject.toml .venv/.made
 	@$(INSTALL) ".[wheels]"
-	@touch $@
+	@$(PACKAGES) >$@
 
 wheel: .venv/.wheels ## Build a profile-optimized manylinux wheel for this Python and glibc (needs GCC), in dist/
 	@$(SYSTEM) bundled cmake

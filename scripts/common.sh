@@ -10,6 +10,13 @@ user_cache=${XDG_CACHE_HOME:-~/.cache} # the tilde works without HOME
 cache=${TELHA_CACHE_DIR:-$user_cache/telha-queue}
 [[ $cache = /* ]] || cache=$PWD/$cache
 
+# Replaces a directory's contents with the files of the checkout, keeping only its build/. Needs GNU tar.
+copy_checkout() {
+    mkdir -p "$1"
+    find "$1" -mindepth 1 -maxdepth 1 ! -name build -exec rm -rf {} +
+    git ls-files -z --cached --others --exclude-standard | tar --null --ignore-failed-read -cT - | tar -xC "$1"
+}
+
 # Runs apt with private sources and state, so it needs no root access and leaves the system's lists unchanged.
 private_apt() {
     local command=$1

@@ -23,7 +23,7 @@ set -euo pipefail +o posix
 
 is_supported_python() { "$1" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; }
 
-versioned_pythons=(python3.14 python3.13 python3.12 python3.11)
+versioned_pythons=(python3.15 python3.14 python3.13 python3.12 python3.11)
 python=${PYTHON:-python3}
 if [ "$python" = python3 ]; then
     for name in python3 "${versioned_pythons[@]}"; do

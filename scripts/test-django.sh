@@ -6,6 +6,7 @@
 #   [DJANGO_PYTHON=python3.12] scripts/test-django.sh [PYTEST-ARGUMENT...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. scripts/common.sh
 work=$PWD/build/django
 
 if [[ -z ${DJANGO_PYTHON:-} ]]; then
@@ -19,8 +20,7 @@ fi
 "$DJANGO_PYTHON" -m venv --clear "$work/venv"
 export PATH=$work/venv/bin:$PATH TELHA_ROCKSDB=system TELHA_BUILD=$work/objects TELHA_NEEDS_POSTGRES=1
 
-rm -rf "$work/source" && mkdir "$work/source"
-git ls-files -z --cached --others --exclude-standard | tar --null --ignore-failed-read -cT - | tar -xC "$work/source"
+copy_checkout "$work/source"
 cd "$work/source"
 pip install -qq setuptools Cython gunicorn hypothesis pytest pytest-timeout
 TELHA_COMPILE=0 pip install -qq --no-build-isolation --editable ".[cli,django,postgres,server]"

@@ -5,6 +5,7 @@
 #   scripts/test-versions.sh [PYTEST-ARGUMENT...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. scripts/common.sh
 
 command -v micromamba >/dev/null || { echo "telha-queue: micromamba not found; install it first" >&2; exit 1; }
 work=$PWD/build/versions
@@ -18,9 +19,7 @@ chmod 755 "$postgres"
 micromamba create --quiet --yes --prefix "$postgres/prefix" --override-channels --channel conda-forge postgresql
 export TELHA_POSTGRES_BIN=$postgres/prefix/bin TELHA_NEEDS_POSTGRES=1
 
-mkdir -p "$work/source"
-find "$work/source" -mindepth 1 -maxdepth 1 ! -name build -exec rm -rf {} +
-git ls-files -z --cached --others --exclude-standard | tar --null --ignore-failed-read -cT - | tar -xC "$work/source"
+copy_checkout "$work/source"
 cd "$work/source"
 
 "${PYTHON:-python3}" -m venv "$work/venv"

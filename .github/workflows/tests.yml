@@ -22,6 +22,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        python: ["3.11", "3.15"] # the oldest and newest supported
         part: [queue, directory, postgres, client, worker, server, commands, frameworks, torture, project]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -29,4 +30,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # the compatibility tests build earlier releases
-      - run: make test-part PART=${{ matrix.part }}
+      - uses: actions/setup-python@v6
+        with:
+          python-version: ${{ matrix.python }}
+      - run: make test-part PART=${{ matrix.part }} PYTHON=python${{ matrix.python }}

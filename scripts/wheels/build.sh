@@ -7,7 +7,7 @@
 #   ARCH    x86_64 (the default), or arm64, which is cross-compiled without a profile and checked under qemu-user
 . "$(dirname "$0")/../platforms/common.sh"
 
-[ $# -gt 0 ] || set -- 3.11 3.12 3.13 3.14 3.14t
+[ $# -gt 0 ] || set -- 3.11 3.12 3.13 3.14 3.14t 3.15
 for version; do
     [[ $version =~ ^3\.[0-9]+t?$ ]] || fail "invalid Python version $version; write it like 3.13"
 done

@@ -27,14 +27,15 @@ def run(directory: Path, *command: str | Path, checkout: bool = False) -> str:
     return result.stdout
 
 
-def check_examples(directory: Path, python: Path) -> None:
-    """Run the README's examples and compare their output with the page."""
+def check_examples(directory: Path, python: Path, *options: str) -> None:
+    """Run the README's examples in a new directory, and compare their output with the page."""
+    directory.mkdir()
     examples = EXAMPLE.findall((ROOT / "README.md").read_text())
     if not examples:
         sys.exit("telha-queue: README.md has no Python example to check")
     for program, expected in examples:
         (directory / "example.py").write_text(program)
-        if (output := run(directory, python, "-W", "error", "example.py")) != expected:
+        if (output := run(directory, python, *options, "-W", "error", "example.py")) != expected:
             sys.exit(f"telha-queue: a README example printed {output!r}, expected {expected!r}")
 
 
@@ -66,7 +67,8 @@ def main() -> None:
         run(directory, *install, "--no-index", "--no-deps", arguments.wheel)
         check_exchange(directory, python)
         run(directory, *install, arguments.wheel)
-        check_examples(directory, python)
+        check_examples(directory / "eager", python)
+        check_examples(directory / "lazy", python, "-X", "lazy_imports=all")  # ignored before Python 3.15
         run(directory, python.with_name("telha"), "--help")
 
 
