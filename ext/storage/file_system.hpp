@@ -17,6 +17,7 @@
 #include "storage/owner_lock.hpp"
 #include "storage/pinned_file_system.hpp"
 #include "storage/pinned_path.hpp"
+#include "storage/portable_manifest.hpp"
 #include "storage/process.hpp"
 #include "storage/record_type_guard.hpp"
 #include "storage/sst_check.hpp"
@@ -269,8 +270,9 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
   IOStatus NewSequentialFile(const std::string& path, const Options& options,
                              std::unique_ptr<rocksdb::FSSequentialFile>* out, Debug* debug) override {
     IOStatus status = target()->NewSequentialFile(path, options, out, debug);
-    const bool has_records = FileName::parse(path.substr(path.rfind('/') + 1)).has_value();
-    if (!status.ok() || !has_records) return status;
+    const auto name = FileName::parse(path.substr(path.rfind('/') + 1));
+    if (!status.ok() || !name) return status;
+    if (!name->is_wal) *out = std::make_unique<PortableManifest>(std::move(*out));
     *out = std::make_unique<RecordTypeGuard>(std::move(*out));
     if (const auto bytes = synced_files_->readable_bytes(path)) {
       *out = std::make_unique<WalPrefix>(std::move(*out), *bytes);

@@ -9,11 +9,12 @@
 #include <utility>
 
 #include "record/bytes.hpp"
+#include "storage/log_format.hpp"
 
 namespace telha {
 
 // Replaces a recycled record type with an unused one in the data read, so that RocksDB reports a checksum mismatch.
-class RecordTypeGuard final : public rocksdb::FSSequentialFileOwnerWrapper {
+class RecordTypeGuard final : public rocksdb::FSSequentialFileOwnerWrapper, LogFormat {
  public:
   explicit RecordTypeGuard(std::unique_ptr<rocksdb::FSSequentialFile>&& file) noexcept
       : FSSequentialFileOwnerWrapper(std::move(file)) {}
@@ -28,8 +29,6 @@ class RecordTypeGuard final : public rocksdb::FSSequentialFileOwnerWrapper {
   }
 
  private:
-  static constexpr size_t kBlockBytes = 32 * 1024;
-  static constexpr size_t kLengthOffset = 4, kTypeOffset = 6, kHeaderBytes = 7;
   static constexpr char kUnusedType = 127;
 
   // The kRecycl* values in RocksDB's db/log_format.h, which is not a public header.

@@ -14,6 +14,7 @@
 #include <string_view>
 
 #include "record/bytes.hpp"
+#include "storage/varint.hpp"
 
 namespace telha {
 
@@ -91,7 +92,9 @@ class SstCheck {
     std::string_view entries = block.substr(0, block.size() - (restarts + 1) * kRestartBytes);
     if (load_little_endian<uint32_t>(entries.data() + entries.size()) != 0) return false;
     for (uint64_t key = 0, shared = 0, rest = 0, value = 0; !entries.empty(); key = shared + rest) {
-      if (!consume(&entries, &shared) || !consume(&entries, &rest) || !consume(&entries, &value)) return false;
+      for (uint64_t* number : {&shared, &rest, &value}) {
+        if (!consume_varint(&entries, number)) return false;
+      }
       if (shared > key || rest > entries.size() || value > entries.size() - rest) return false;
       entries.remove_prefix(rest + value);
     }
@@ -112,19 +115,7 @@ class SstCheck {
   }
 
   static bool consume(std::string_view* input, BlockHandle* block) noexcept {
-    return consume(input, &block->offset) && consume(input, &block->bytes);
-  }
-
-  // Consumes a varint: 7 bits per byte, least significant first, with the high bit clear in the last byte.
-  static bool consume(std::string_view* input, uint64_t* number) noexcept {
-    *number = 0;
-    for (int shift = 0; shift < 64 && !input->empty(); shift += 7) {
-      const auto byte = static_cast<uint8_t>(input->front());
-      input->remove_prefix(1);
-      *number |= uint64_t{byte & 0x7FU} << shift;
-      if (byte < 0x80) return true;
-    }
-    return false;
+    return consume_varint(input, &block->offset) && consume_varint(input, &block->bytes);
   }
 
   rocksdb::FSRandomAccessFile* file_;

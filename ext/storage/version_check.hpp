@@ -40,6 +40,12 @@ inline rocksdb::Status newer_release(const std::string& finding) noexcept {
   return rocksdb::Status::NotSupported(finding + "; the queue was written by a newer release, so upgrade telha-queue");
 }
 
+inline rocksdb::Status newer_rocksdb(const std::string& finding) noexcept {
+  return rocksdb::Status::NotSupported(
+      finding + ", which this build's RocksDB " + rocksdb::GetRocksVersionAsString() +
+      " cannot read; use the build that wrote the queue, or build telha-queue against a newer RocksDB");
+}
+
 inline bool is_readable_sst_format(uint32_t version) noexcept {
   rocksdb::BlockBasedTableOptions table;
   table.format_version = version;
@@ -64,10 +70,7 @@ inline rocksdb::Status sst_files(const std::string& directory) noexcept {
     const uint32_t version = SstCheck::extended_format_version(file.get(), bytes);
     if (version <= readable) continue;
     if (!is_readable_sst_format(version)) {
-      return rocksdb::Status::NotSupported(
-          name + " has SST format version " + std::to_string(version) + ", which this build's RocksDB " +
-          rocksdb::GetRocksVersionAsString() +
-          " cannot read; use the build that wrote the queue, or build telha-queue against a newer RocksDB");
+      return newer_rocksdb(name + " has SST format version " + std::to_string(version));
     }
     readable = version;
   }
@@ -77,6 +80,10 @@ inline rocksdb::Status sst_files(const std::string& directory) noexcept {
 inline rocksdb::Status column_families(const rocksdb::DBOptions& options, const std::string& directory) noexcept {
   std::vector<std::string> names;
   rocksdb::Status status = rocksdb::DB::ListColumnFamilies(options, directory, &names);
+  // RocksDB decodes an entry only after verifying its checksum, so this error does not come from damage.
+  if (status.IsCorruption() && status.ToString().starts_with("Corruption: VersionEdit")) {
+    return newer_rocksdb("the MANIFEST has an entry of an unknown format");
+  }
   for (const std::string& name : names) {
     if (std::find(kColumnFamilyNames.begin(), kColumnFamilyNames.end(), name) == kColumnFamilyNames.end()) {
       return newer_release("the column family \"" + name + "\" is unknown");

@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "record/bytes.hpp"
-#include "storage/crc32c.hpp"
+#include "storage/log_format.hpp"
 #include "storage/pinned_path.hpp"
 #include "storage/sync_mark.hpp"
 
@@ -24,10 +24,8 @@ namespace telha {
 
 // Verifies the checksums of a WAL or MANIFEST, without modifying the file.
 //
-// Both use RocksDB's log format: 32 KiB blocks of records, each with a checksum, a length, a type and a body. A batch
-// that does not fit in the rest of a block is split into first, middle and last records. A WAL batch starts with its
-// sequence number and row count.
-struct WalCheck {
+// A WAL batch starts with its sequence number and row count.
+struct WalCheck : private LogFormat {
   int error = 0;               // errno if the file could not be read
   uint64_t size = 0;           // file size in bytes
   bool is_valid = true;        // false if synced data is damaged or missing
@@ -65,10 +63,7 @@ struct WalCheck {
   bool ends_before(uint64_t sequence) const noexcept { return last_sequence > 0 && last_sequence < sequence; }
 
  private:
-  static constexpr size_t kBlockBytes = 32 * 1024;
-  static constexpr size_t kLengthOffset = 4, kTypeOffset = 6, kHeaderBytes = 7;
   static constexpr size_t kBatchHeaderBytes = 12;
-  static constexpr uint8_t kFullType = 1, kFirstType = 2, kMiddleType = 3, kLastType = 4;
 
   enum class ParseResult { kRecord, kBatch, kEnd, kDamage };
 
@@ -134,12 +129,6 @@ struct WalCheck {
     const uint64_t sequence = load_little_endian<uint64_t>(block.data + body_offset);
     const uint64_t max_rows = start + offset - valid_bytes;
     return last_sequence == 0 || (sequence > last_sequence && sequence - last_sequence - 1 <= max_rows) ? end : 0;
-  }
-
-  // Whether the record at `offset` has a valid checksum if it ends at `end`. The checksum omits the length field.
-  static bool has_checksum(const char* block, size_t offset, size_t end) noexcept {
-    const uint32_t crc = crc32c(block + offset + kTypeOffset, end - offset - kTypeOffset);
-    return ((crc >> 15) | (crc << 17)) + 0xA282EAD8u == load_little_endian<uint32_t>(block + offset);
   }
 
   bool read_fully(int fd, char* out, size_t length, uint64_t offset) noexcept {
