@@ -135,11 +135,16 @@ def tolerate_removed_fields(task: Task[..., Any], *, is_workflow: bool) -> None:
             if read_restart(Rows(job.queue, job.scope, job.job_id)):
                 return {}  # the run takes its arguments from that step
             if isinstance(task.codec, TypedCodec) and any(read_steps(job.queue, job.scope, job.job_id)):
-                with suppress(ValueError, TypeError):
+                # Another error of a validator retries the job, unless it cleans up and therefore skips that validator.
+                with suppress(Exception) if _cleans_up(job) else suppress(ValueError, TypeError):
                     return decode_arguments(task, job.payload, is_accepted=True)
             return _tolerated_arguments(task, job, error)
 
     vars(task)["_arguments"] = arguments
+
+
+def _cleans_up(job: Job) -> bool:
+    return is_reaction(job.record) or is_deferred(job.record)
 
 
 def _tolerated_arguments(task: Task[..., Any], job: Job, error: BadPayload) -> dict[str, Any]:
@@ -149,7 +154,7 @@ def _tolerated_arguments(task: Task[..., Any], job: Job, error: BadPayload) -> d
     file. It therefore skips their constraints too.
     """
     with suppress(Exception):  # a custom codec can raise anything
-        if is_reaction(job.record) or is_deferred(job.record):
+        if _cleans_up(job):
             arguments = _accepted_arguments(task, job.payload)
             log.warning("job %s (%s) ignores part of its payload or of its checks: %s", job.job_id, job.kind, error)
             return arguments

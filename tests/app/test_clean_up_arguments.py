@@ -146,7 +146,7 @@ def test_resumed_workflow_does_not_skip_a_validator_that_meets_an_outage(app):
 
     def look_up(name):
         if outages:
-            raise outages.pop()
+            raise outages[0]
         return name if "@" in name else f"{name}@example.org"
 
     @app.workflow
@@ -157,4 +157,40 @@ def test_resumed_workflow_does_not_skip_a_validator_that_meets_an_outage(app):
 
     with app.testing() as queue:
         job = queue.enqueue(app.scope, "greet", b'{"address":"ana"}')
+        queue.advance(2)
+        assert "ConnectionError" in greet.handle(job.job_id).record().last_error
+        outages.clear()
         assert greet.handle(job.job_id).result(3600) == "ana@example.org"
+
+
+def test_reaction_that_is_a_workflow_skips_a_validator_again_when_it_resumes(app, upload):
+    @app.workflow
+    def clean_up(flow: Flow, path: Annotated[str, AfterValidator(stat)]) -> str:
+        flow.sleep("pause", 1)
+        return path
+
+    @app.task(max_attempts=1, on_dead=clean_up)
+    def parse(path: Annotated[str, AfterValidator(stat)]) -> None: ...
+
+    with app.testing() as queue:
+        parse.enqueue(str(upload))
+        upload.unlink()
+        queue.run_due()
+        [reaction] = queue.list(kinds="clean_up")
+        assert clean_up.handle(reaction.job_id).result(3600) == str(upload)
+
+
+def test_reaction_can_take_as_a_dict_what_a_constructor_rejects(app, upload):
+    @app.task
+    def clean_up(file: dict) -> None:
+        seen.append(file)
+
+    @app.task(max_attempts=1, on_dead=clean_up)
+    def parse(file: Checked) -> None: ...
+
+    seen = []
+    with app.testing() as queue:
+        parse.enqueue(Checked(str(upload)))
+        upload.unlink()
+        queue.run_due()
+    assert seen == [{"path": str(upload)}]

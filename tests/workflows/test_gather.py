@@ -107,6 +107,9 @@ def test_both_paths_store_the_same_rows(make_queue, clock, calls, echo, monkeypa
     def flow_function(flow):
         return flow.gather("all", [child(echo, str(number)) for number in range(count)], partial=partial)
 
+    def headers_of(job):
+        return {**job.headers, "traceparent": None}  # it differs once an earlier test has enabled tracing
+
     def stored(run):
         record = run.run(tasks=[])
         [step] = run.steps
@@ -116,7 +119,7 @@ def test_both_paths_store_the_same_rows(make_queue, clock, calls, echo, monkeypa
         return {
             "rows": [(key.replace(run.job_id.bytes, b""), value) for key, value in rows],
             "workflow": (record.state, record.attempts, record.crashes, record.not_before),
-            "children": [(job.kind, job.payload, job.priority, job.state, sorted(job.headers)) for job in children],
+            "children": [(job.kind, job.payload, job.priority, job.state, headers_of(job)) for job in children],
             "controls": sorted(controls),
         }
 
