@@ -34,7 +34,8 @@ Redelivery:
 - Without `acks_late`, a task's start is recorded first, so that only an operator's retry runs it again. It is reaped
   only after ten times `lease_ttl_secs`. The next worker marks it dead, but one from before 0.2.0 runs it again.
 - A prefork worker records the start when a process is ready for the task, just before it sends the task there. It
-  cannot foresee `worker_max_memory_per_child`, so a kill while that replaces a process can make one waiting task dead.
+  foresees `worker_max_memory_per_child` from the process's peak memory in /proc. Without /proc, or if the process takes
+  over five seconds to exit, a kill during its replacement can make one waiting task dead.
 
 When a write fails, after `patience_secs` or at once on a full disk:
 - A task whose start cannot be recorded does not begin, and returns to the queue.

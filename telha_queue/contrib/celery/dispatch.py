@@ -14,6 +14,7 @@ from typing import Any
 
 from celery.exceptions import TaskRevokedError
 
+from telha_queue.contrib.celery.recycling import MemoryRecycling
 from telha_queue.contrib.private_names import expect_names
 
 
@@ -30,6 +31,7 @@ class Dispatcher:
         self._tasks_per_process: float = pool.options.get("maxtasksperchild") or inf
         self._tasks_left: dict[int, float] = {}
         """By process id: how many more tasks must end there before the process exits."""
+        self._recycling = MemoryRecycling(pool.options.get("max_memory_per_child"))
 
     def add(self, execute: Callable[[], object]) -> None:
         """Queue a call that passes one task to the pool."""
@@ -42,6 +44,7 @@ class Dispatcher:
     def on_ended(self, pid: int, *, kills_process: bool) -> None:
         """Note that a process has ended a task."""
         self._tasks_left[pid] = 0 if kills_process else self._tasks_left.get(pid, self._tasks_per_process) - 1
+        self._recycling.on_ended(pid)
 
     def dispatch(self) -> None:
         """Pass on a task for each free process. The caller must store their starts before the event loop polls."""
@@ -63,4 +66,5 @@ class Dispatcher:
             return int(self._pool.num_processes)
         pids = [process.pid for process in started.values()]
         self._tasks_left = {pid: self._tasks_left.get(pid, self._tasks_per_process) for pid in pids}
-        return sum(left > 0 for left in self._tasks_left.values())
+        exiting = self._recycling.exiting(pids)
+        return sum(left > 0 and pid not in exiting for pid, left in self._tasks_left.items())

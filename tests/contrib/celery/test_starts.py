@@ -54,11 +54,15 @@ def test_no_start_behind_a_task_that_outlived_a_reconnection(app, broker, gate):
         assert waiting.get(timeout=TIMEOUT_SECS) == 2
 
 
-@pytest.mark.parametrize("time_limit", [None, 1], ids=["recycled", "timed out"])
-def test_no_start_while_a_process_is_replaced(app, broker, gate, time_limit):
+@pytest.mark.parametrize(
+    "cause", ["recycled", pytest.param("too large", marks=pytest.mark.linux(tool="/proc")), "timed out"]
+)
+def test_no_start_while_a_process_is_replaced(app, broker, gate, cause):
+    time_limit = 1 if cause == "timed out" else None
     stall = broker.folder / "stall"
     settings = {"stall_file": str(stall), "worker_proc_alive_timeout": 600}
-    settings |= {} if time_limit else {"worker_max_tasks_per_child": 1}
+    settings |= {"worker_max_tasks_per_child": 1} if cause == "recycled" else {}
+    settings |= {"worker_max_memory_per_child": 1} if cause == "too large" else {}
     with run_worker(broker, *FLAGS, "--concurrency=1", **settings):
         running = wait.apply_async([gate.getsockname()], time_limit=time_limit)
         waiting = add.delay(1, 1)
@@ -69,6 +73,13 @@ def test_no_start_while_a_process_is_replaced(app, broker, gate, time_limit):
         ended(broker, running)
         wait_until(stall.read_text)
         assert started_ids(app, broker, [waiting]) == []
+
+
+@pytest.mark.parametrize("limit_kib", [1, 1 << 30])
+def test_tasks_run_under_a_memory_limit(broker, limit_kib):
+    results = [add.delay(number, 1) for number in range(4)]
+    with run_worker(broker, *FLAGS, "--concurrency=2", worker_max_memory_per_child=limit_kib):
+        assert [result.get(timeout=TIMEOUT_SECS) for result in results] == [1, 2, 3, 4]
 
 
 def test_revoked_tasks_give_their_turn_to_the_next(broker, gate):
