@@ -110,7 +110,8 @@ class TaskOptions(WorkflowOptions, total=False):
 
     The job skips each constraint or validator of its arguments that fails with any exception, such as `FilePath` for a
     deleted file. Types, plain validators and constructors still apply, as in a resumed workflow (see `Flow`), so a
-    failing check in `__post_init__` or `model_post_init` makes it dead. Put such a check in a validator.
+    failing check in `__post_init__` or `model_post_init` makes it dead. Put such a check in a validator, or annotate
+    that parameter of the `on_dead` task as `dict`.
 
     The job is enqueued in the write of the final failure. To notice a crash, the worker first enqueues a dependent job
     of kind "telha.guard" with a copy of the payload. It does so before the last attempt, before a retry that precedes
@@ -124,7 +125,8 @@ class TaskOptions(WorkflowOptions, total=False):
     - A token needs `enqueue`, for crashes also `read:work_item`, and the permission to write for purging guards.
     - A job or guard that a full backlog refuses is stored outside the backlog, without delaying the attempt or its
       outcome. Any worker with `on_dead` enqueues it once there is room. Through a server, that needs release 0.6.0 or a
-      token that may write all scopes. A payload of 16 MiB or more cannot be stored in that way.
+      token that may write all scopes. A payload of about 16 MiB or more is not copied but read from the dead job, which
+      needs `read:work_item`. If that job is purged first, the reaction is lost, and that is logged.
     - A missing permission is logged. A guard tries five times to enqueue a job that is refused for that reason, and is
       then dead until an operator retries it. Without a guard, that job is lost.
     - Retention and bulk purges keep a dead job until its guard has completed or is purged. A job that is purged by id,

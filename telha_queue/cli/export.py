@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import sys
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, suppress
 from itertools import islice
 from typing import IO, TYPE_CHECKING, Any
@@ -27,16 +27,22 @@ from telha_queue.errors import (
     PermissionDenied,
     UnsupportedByEngine,
 )
-from telha_queue.job import FINISHED_STATES, JobRecord, JobState
+from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState
 from telha_queue.membership import IMPORTED_HEADER, Membership, is_deferred, is_guard
+from telha_queue.model.postponed_rows import JOBS_FAMILY
 from telha_queue.render.limits import covers
 from telha_queue.render.text import plural, size
 from telha_queue.search import JobFilter
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
+    from telha_queue.scope import Scope
 
 _LOOKUP_PARAMS = ("id_prefix", "idempotency_key")
+_OMITS_POSTPONED = (
+    "warning: the export omits the jobs that wait for room in a backlog; to include them, select jobs only by --scope "
+    "and --state"
+)
 
 
 @click.command()
@@ -68,6 +74,8 @@ def export(
         now_us = queue.now_us()
         which = filters.job_filter(options, now_us)
         is_whole = not ready and limit is None and which == JobFilter(which.scope)
+        has_pending = which.state in (None, JobState.PENDING) and not ready and not which.archived
+        has_all_pending = has_pending and limit is None and which == JobFilter(which.scope, which.state)
         has_total = not ready and which == JobFilter(which.scope, which.state, which.kinds)
         which = which._replace(before=max(now_us, queue.last_seen_us()) + 1)  # new jobs must not prolong the export
         jobs = _newest_first(queue, which) if is_search else listing.in_queue_order(queue, which, ready)
@@ -84,6 +92,11 @@ def export(
             try:
                 exporter.write(listing.drain(first), bar)
                 exporter.write(jobs, bar)
+                if has_pending and _has_postponed(queue, which.scope):
+                    if has_all_pending:
+                        exporter.write_postponed(which.scope, bar)
+                    else:
+                        bar.print_errors([_OMITS_POSTPONED])
             except (KeyboardInterrupt, JobError, OSError) as error:
                 if not isinstance(error, BrokenPipeError):
                     bar.print_errors(["the export is incomplete"])
@@ -122,6 +135,12 @@ def _omitted_rules(queue: Queue) -> list[str]:
     return omitted
 
 
+def _has_postponed(queue: Queue, scope: Scope | None) -> bool:
+    with suppress(PermissionDenied, UnsupportedByEngine):  # a server of an earlier release
+        return bool(queue.data(JOBS_FAMILY).scan(b"" if scope is None else scope.key, limit=1))
+    return False
+
+
 def _is_current(job: JobRecord) -> bool:
     """False for a wake job, which names an old id, and a schedule's finished job, which would restore that schedule."""
     return job.kind != WAKE_KIND and (job.kind != SCHEDULE_KIND or job.state not in FINISHED_STATES)
@@ -140,11 +159,15 @@ def _waits_for(queue: Queue, job: JobRecord) -> list[UUID]:
     """Return the dependencies that block a job, or that would block it after a retry."""
     if job.state != JobState.DEAD:
         return list(job.waits_for)
-    released = FINISHED_STATES if job.dependency_policy == "proceed" else (JobState.COMPLETED,)
+    return _blockers(queue, job.scope, job.waits_for, job.dependency_policy)  # a dead job's list is not kept up to date
+
+
+def _blockers(queue: Queue, scope: Scope, dependencies: Iterable[UUID], policy: str | None) -> list[UUID]:
+    released = FINISHED_STATES if policy == "proceed" else (JobState.COMPLETED,)
     blockers = []
-    for job_id in job.waits_for:  # a dead job's list is not kept up to date
+    for job_id in dependencies:
         with suppress(JobNotFound):
-            if queue.get(job.scope, job_id).state not in released:
+            if queue.get(scope, job_id).state not in released:
                 blockers.append(job_id)
     return blockers
 
@@ -172,7 +195,7 @@ def _count(queue: Queue, which: JobFilter, limit: int | None) -> int:
 
 
 class _Exporter:
-    """Writes and counts jobs. `stream` is None in a dry run, which loads no payloads."""
+    """Writes and counts jobs. `stream` is None in a dry run, which loads only postponed payloads."""
 
     def __init__(self, queue: Queue, stream: IO[bytes] | None, now_us: int, is_newest_first: bool) -> None:
         self.blocked = self.failed = self.unordered = 0
@@ -208,15 +231,44 @@ class _Exporter:
                 self.failed += 1
                 bar.print_errors([f"job {job.job_id} was not exported: {error}"])
                 continue
-            self._jobs += 1
-            self._states[job.state] += 1
-            self._payload_bytes += job.payload_bytes
-            self.blocked += bool(waits_for)
             self.unordered += self._loses_order(job)
-            self.has_unfinished |= job.state not in FINISHED_STATES
-            bar.update(self._jobs, f"{self._jobs:,} jobs")
+            self._count(job.state, job.payload_bytes, waits_for, bar)
         if self._stream is not None:
             self._stream.flush()
+
+    def write_postponed(self, scope: Scope | None, bar: ProgressBar) -> None:
+        """Write the jobs that wait for room in a backlog, as pending ones."""
+        from telha_queue.cli.export_postponed import jobs_by_id, postponed_rows  # slow to import
+
+        for key, row in postponed_rows(self._queue, scope):
+            try:
+                jobs = jobs_by_id(self._queue, key, row)
+            except (CorruptRecord, InvalidArgument, JobNotFound) as error:
+                self.failed += 1
+                bar.print_errors([f"the postponed jobs that follow job {key.job_id} were not exported: {error}"])
+            else:
+                self._write_specs(self._queue.known_scope(key.scope), jobs, bar)
+        if self._stream is not None:
+            self._stream.flush()
+
+    def _write_specs(self, scope: Scope, jobs: dict[UUID, JobSpec], bar: ProgressBar) -> None:
+        from telha_queue.cli.job_lines import format_spec_line  # slow to import
+
+        for job_id, spec in jobs.items():
+            dependencies = [each for each in spec.depends_on or () if isinstance(each, UUID)]
+            waits_for = [each for each in dependencies if each in jobs]
+            waits_for += _blockers(self._queue, scope, dependencies, spec.dependency_policy)
+            if self._stream is not None:
+                self._stream.write(format_spec_line(scope, spec, job_id, waits_for))
+            self._count(JobState.PENDING, len(spec.payload), waits_for, bar)
+
+    def _count(self, state: JobState, payload_bytes: int, waits_for: list[UUID], bar: ProgressBar) -> None:
+        self._jobs += 1
+        self._states[state] += 1
+        self._payload_bytes += payload_bytes
+        self.blocked += bool(waits_for)
+        self.has_unfinished |= state not in FINISHED_STATES
+        bar.update(self._jobs, f"{self._jobs:,} jobs")
 
     def _workflow_line(self, job: JobRecord, waits_for: list[UUID], bar: ProgressBar) -> bytes:
         """Return a line with the job's progress, or warn that it has to go without."""

@@ -159,6 +159,26 @@ def format_line(
     return json.dumps(_without_nulls(fields)).encode() + b"\n"
 
 
+def format_spec_line(scope: Scope, spec: JobSpec, job_id: UUID, waits_for: Iterable[UUID]) -> bytes:
+    """Like `format_line`, for a job that has yet to be enqueued. Its dependencies must be ids."""
+    source = {
+        "job_id": str(job_id),
+        "state": "pending",
+        "depends_on": [str(each) for each in spec.depends_on or ()] or None,
+        "waits_for": [str(each) for each in waits_for] or None,
+    }
+    fields = {
+        **{name: value for name, value in spec._asdict().items() if name not in ("payload", "depends_on")},
+        "scope": _scope_label(scope.key, scope.name),
+        "unique": None if spec.unique is None else _without_nulls(spec.unique._asdict()),
+        "not_before": None if spec.not_before is None else iso_time(spec.not_before),
+        "expires_at": None if spec.expires_at is None else iso_time(spec.expires_at),
+        **_payload_field(spec.payload),
+        "source": _without_nulls(source),
+    }
+    return json.dumps(_without_nulls(fields)).encode() + b"\n"
+
+
 @lru_cache(1024)
 def _scope_label(key: bytes, name: str | None) -> str:
     """Cached by key and name, because scopes that differ only in whether they have a name are equal."""

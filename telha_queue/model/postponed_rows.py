@@ -1,4 +1,4 @@
-"""The rows that keep a job of `on_dead` while a backlog is full. docs/internals/format.md specifies them."""
+"""The rows that keep a worker's new jobs while a backlog is full. docs/internals/format.md specifies them."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ class PostponedKey(NamedTuple):
     scope: Scope
     kind: str
     job_id: UUID
-    """The job that has died, or that needs a guard."""
+    """The job that has died, that needs a guard, or whose block of `Job.completing` was refused."""
     number: int = 0
     """Distinguishes that job's reactions, or its guards."""
 

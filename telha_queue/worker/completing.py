@@ -7,7 +7,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ContextDecorator, suppress
 from functools import partial
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Protocol
 
 from telha_queue._internal._worker import Ending
 from telha_queue.errors import InvalidArgument, StorageError, TooBusy
@@ -34,6 +34,10 @@ class Undecided(NamedTuple):
     read_status: Callable[[], str]
 
 
+class _Closable(Protocol):
+    def close(self) -> None: ...
+
+
 class Completion(NamedTuple):
     """What a block of `Job.completing` leaves for the worker. One with `using` has it from its start."""
 
@@ -44,10 +48,8 @@ class Completion(NamedTuple):
     work: WriteSet | None = None
     """The operations of a deferred block."""
     undecided: Undecided | None = None
-    output: Any = None
-    """The `OutputWriter` of a handler that has ended, to close after the middleware. Its module imports this one."""
-    refused_at: float | None = None
-    """The monotonic time at which a full backlog first refused `work`."""
+    output: _Closable | None = None
+    """The `OutputWriter` of a handler that has ended. It is closed after the middleware."""
 
 
 class Completing(ContextDecorator):

@@ -1,17 +1,19 @@
 """The two jobs that `on_dead` enqueues, and how each is stored as rows if a full backlog refuses it.
 
-reactions.py decides when they are due. docs/internals/format.md specifies both forms.
+reactions.py decides when they are due. docs/internals/format.md specifies both forms. The functions that read rows also
+read those of facade/postponed_blocks.py.
 """
 
 from __future__ import annotations
 
 import json
+from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from telha_queue.config import GUARD_KIND, REACTION_HEADER
-from telha_queue.errors import PermissionDenied, UnsupportedByEngine
+from telha_queue.config import GUARD_KIND, MAX_BATCH_BYTES, REACTION_HEADER
+from telha_queue.errors import InvalidArgument, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.model.postponed_rows import FAMILIES, JOBS_FAMILY, PAYLOADS_FAMILY, PostponedKey
 from telha_queue.queue import Queue
@@ -24,6 +26,9 @@ DISMISSED_HEADER = "telha-dismissed"
 GUARD_ATTEMPTS = 5
 """Few, because under an ordered limit a retrying guard holds back other jobs."""
 _OPTIONS = "kind", "priority", "max_attempts", "cost"
+_MAX_PAYLOAD_BYTES = MAX_BATCH_BYTES - 64 * 1024
+"""What fits into a transaction beside keys and descriptions."""
+_PAGE_ROWS = 32
 
 
 class Reaction(NamedTuple):
@@ -105,9 +110,73 @@ class Guard(NamedTuple):
         return False
 
 
-def from_row(key: PostponedKey, row: bytes) -> Reaction | Guard:
-    """Decode a postponed job, without its payload. Raises ValueError, KeyError or TypeError for a malformed row."""
+class Block(NamedTuple):
+    """The description of the jobs that a block of `Job.completing` has postponed in one scope."""
+
+    job_count: int
+
+
+Postponed = Reaction | Guard | Block
+
+
+def enqueue_with(queue: Queue, tx: Transaction, scope: Scope, specs: list[JobSpec]) -> None:
+    """Enqueue jobs in a transaction or, if they are too large for it, at once. Their keys must make a repeat safe."""
+    if sum(len(spec.payload) for spec in specs) <= _MAX_PAYLOAD_BYTES:
+        tx.enqueue_many(scope, specs)
+    elif len(specs) == 1:  # a single job may also be larger than a batch
+        queue.enqueue(scope, **specs[0]._asdict())
+    else:
+        queue.enqueue_many(scope, specs, atomic=True)
+
+
+def scan_rows(
+    queue: Queue, scope: Scope | None, after: bytes | None = None
+) -> Iterator[tuple[PostponedKey, Postponed]]:
+    """Yield the postponed jobs in key order, without their payloads."""
+    rows, prefix = queue.data(JOBS_FAMILY), b"" if scope is None else scope.key
+    while page := rows.scan(prefix, after=after, limit=_PAGE_ROWS):
+        for after, row in page:
+            try:
+                key = PostponedKey.decode(after)
+                job = _from_row(key, row)
+            except (ValueError, KeyError, TypeError):
+                continue  # a later release may know the format
+            yield key, job
+
+
+def read_payload(queue: Queue, key: PostponedKey) -> bytes | None:
+    """Return a postponed job's payload, or None if its rows have been removed.
+
+    One that was too large for a row is read from the original job. That raises JobNotFound after a purge.
+    """
+    payload = queue.data(PAYLOADS_FAMILY).get(key.encode())
+    if payload is None and queue.data(JOBS_FAMILY).get(key.encode()) is not None:
+        return queue.get(key.scope, key.job_id).payload
+    return payload
+
+
+def read_specs(queue: Queue, key: PostponedKey, job: Postponed) -> list[JobSpec]:
+    """Return the jobs that a key's rows stand for, or none if these have been removed."""
+    if (payload := read_payload(queue, key)) is None:
+        return []
+    return _block_specs(payload) if isinstance(job, Block) else [job._replace(payload=payload).spec]
+
+
+def _block_specs(payload: bytes) -> list[JobSpec]:
+    """Decode the jobs of a block. Raises InvalidArgument."""
+    from telha_queue.worker.codecs.job_fields import job_of  # slow to import, and seldom needed
+
+    try:
+        return [job_of(document, {})[1] for document in json.loads(payload)]
+    except (ValueError, TypeError, AttributeError, RecursionError) as error:
+        raise InvalidArgument(f"the postponed jobs are malformed: {error}") from None
+
+
+def _from_row(key: PostponedKey, row: bytes) -> Postponed:
+    """Raises ValueError, KeyError or TypeError for a malformed row."""
     fields = json.loads(row)
+    if "jobs" in fields:
+        return Block(fields["jobs"])
     on_dead = JobSpec(**{name: fields["reaction"][name] for name in _OPTIONS})
     if key.kind == GUARD_KIND:
         return Guard(key.scope, on_dead, b"", key.job_id, key.number, int(fields["lease"]))
@@ -124,7 +193,8 @@ def delete_rows(tx: Transaction, key: PostponedKey) -> None:
 
 def _put_rows(tx: Transaction, key: PostponedKey, on_dead: JobSpec, payload: bytes, **fields: object) -> None:
     tx.put(JOBS_FAMILY, key.encode(), json.dumps({"reaction": _options_of(on_dead), **fields}).encode())
-    tx.put(PAYLOADS_FAMILY, key.encode(), payload)
+    if len(payload) <= _MAX_PAYLOAD_BYTES:  # see `read_payload`
+        tx.put(PAYLOADS_FAMILY, key.encode(), payload)
 
 
 def _options_of(on_dead: JobSpec) -> dict[str, Any]:

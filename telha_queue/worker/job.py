@@ -282,9 +282,10 @@ class Job(JobBase):
         - If that transaction commits inside the block, and the block ends normally, the worker completes the job after
           the handler, whatever else happens in it, and warns once per kind. This is not atomic: a crash before then
           repeats the rows. `tx.jobs` is not available, and a rejected operation of `tx` makes the job dead.
-        - If a full backlog refuses a job of that `tx`, the worker keeps the lease and tries again for five minutes,
-          or until the grace period of a stop ends. The job is then dead, because a retry would repeat the rows.
-          `run_due` gives up when no other job is due. Like any death, that triggers `on_dead`.
+        - If a full backlog refuses a job of that `tx`, the completion stores all of its new jobs outside the backlog.
+          Those of each scope are enqueued in one write once they all fit, by any worker of that scope that is
+          connected to PostgreSQL or has `on_dead`. Their keys and dependencies apply only then, and a rejection
+          discards them and is logged. Each gets an idempotency key if it has none.
         - If a later transaction of the block has failed and a pooler has no free connection, the end of the block
           raises the driver's error. The worker still completes the job if the first one has committed.
         - If it rolls back inside the block, the end of the block raises InvalidArgument.

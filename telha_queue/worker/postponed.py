@@ -1,7 +1,7 @@
-"""Enqueues the reactions and guards of `on_dead` that a full backlog has refused; see reactions.py.
+"""Enqueues the jobs that a full backlog has refused; see reactions.py and facade/postponed_blocks.py.
 
-Any worker with `on_dead` does so for its scope. Each job is enqueued in the write that deletes its rows, and workers
-that do so at once use the same idempotency key or unique key.
+Any worker that could postpone a job does so for its scope. Each job is enqueued in the write that deletes its rows, and
+workers that do so at once use the same idempotency key or unique key.
 """
 
 from __future__ import annotations
@@ -13,13 +13,24 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from functools import partial
 
+from telha_queue.engines.optional import has_database
 from telha_queue.errors import BacklogFull, JobError, JobNotFound, PermissionDenied, UnsupportedByEngine
-from telha_queue.job import FINISHED_STATES
-from telha_queue.model.postponed_rows import JOBS_FAMILY, PAYLOADS_FAMILY, PostponedKey
+from telha_queue.job import FINISHED_STATES, JobSpec
+from telha_queue.model.postponed_rows import PostponedKey
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction
-from telha_queue.worker.follow_ups import Guard, Reaction, delete_rows, from_row
+from telha_queue.worker.follow_ups import (
+    Block,
+    Guard,
+    Postponed,
+    Reaction,
+    delete_rows,
+    enqueue_with,
+    read_payload,
+    read_specs,
+    scan_rows,
+)
 from telha_queue.worker.reactions import (
     PURGED_WARNING,
     REFUSALS,
@@ -38,16 +49,18 @@ _PAUSE_PER_COST = 10
 """It is also at least this multiple of such a pass's duration, because each postponed guard costs a read."""
 _LONG_PAUSE_SECS = 60.0
 """The bound of that, and the pause after a server of an earlier release has denied the scan."""
-_PAGE_ROWS = 32
+_BLOCK_REJECTED = "job %s: discarding the %s postponed jobs of its block of completing(), since one is rejected: %s"
 
 
 class PostponedJobs:
-    """A thread that makes passes over the postponed jobs. Thread-safe. It does nothing unless a task has `on_dead`."""
+    """A thread that makes passes over the postponed jobs. Thread-safe."""
 
     def __init__(self, queue: Queue, scope: Scope | None, tasks: Sequence[AnyTask]) -> None:
         self._queue = queue
-        self._prefix = b"" if scope is None else scope.key
-        self.is_needed = bool(reactions_of(tasks))
+        self._scope = scope
+        self._has_reactions = bool(reactions_of(tasks))
+        self.is_needed = self._has_reactions or has_database(queue._engine)
+        """Only `on_dead` and `Job.completing(using=...)` postpone jobs, so other workers make no passes."""
         self._denied_until = 0.0
         self._stopping = threading.Event()
 
@@ -74,7 +87,7 @@ class PostponedJobs:
         return has_changed
 
     def _run(self) -> None:
-        pause_secs = MIN_PAUSE_SECS
+        pause_secs = MIN_PAUSE_SECS if self._has_reactions else MAX_PAUSE_SECS  # postponed blocks are rare
         while not self._stopping.wait(pause_secs):
             started_at = time.monotonic()
             if self.enqueue():
@@ -85,31 +98,28 @@ class PostponedJobs:
 
     def _pass(self) -> Iterator[bool]:
         """Visit the rows in order, and yield whether each was removed."""
-        rows, after = self._queue.data(JOBS_FAMILY), None
+        rows = scan_rows(self._queue, self._scope)
         without_room: set[Scope] = set()
-        while page := rows.scan(self._prefix, after=after, limit=_PAGE_ROWS):
-            for after, row in page:
-                if self._stopping.is_set():
-                    return
-                try:
-                    job = from_row(key := PostponedKey.decode(after), row)
-                except (ValueError, KeyError, TypeError):
-                    continue  # a later release may know the format
-                try:
-                    yield self._check(key, job, without_room) if isinstance(job, Guard) else self._move(key, job)
-                except (BacklogFull, PermissionDenied):  # the others of its kind would be refused too
-                    after = key.kind_end
-                    break
-                except REFUSALS as error:
+        while not self._stopping.is_set() and (row := next(rows, None)):
+            key, job = row
+            try:
+                yield self._check(key, job, without_room) if isinstance(job, Guard) else self._move(key, job)
+            except (BacklogFull, PermissionDenied):  # the others of its kind would be refused too
+                rows = scan_rows(self._queue, self._scope, after=key.kind_end)
+            except REFUSALS as error:
+                if isinstance(job, Block):
+                    log.error(_BLOCK_REJECTED, key.job_id, job.job_count, error)
+                else:
                     log_refusal(key.job_id, error)
-                    yield self._discard(key)
+                yield self._discard(key)
 
-    def _move(self, key: PostponedKey, job: Reaction | Guard) -> bool:
-        """Replace rows with their job. Returns False if another worker has removed them. Raises BacklogFull."""
-        if (payload := self._payload(key)) is None:
+    def _move(self, key: PostponedKey, job: Postponed) -> bool:
+        """Replace rows with their jobs. Returns False if another worker has removed them. Raises BacklogFull."""
+        if not (specs := read_specs(self._queue, key, job)):
             return False
+        now_us = self._queue.now_us()
         with self._removing(key) as tx:
-            tx.enqueue_many(job.scope, [job._replace(payload=payload).spec])
+            enqueue_with(self._queue, tx, key.scope, [_with_time_left(spec, now_us) for spec in specs])
         return True
 
     def _check(self, key: PostponedKey, guard: Guard, without_room: set[Scope]) -> bool:
@@ -123,9 +133,10 @@ class PostponedJobs:
             log.warning(PURGED_WARNING, guard.job_id)
             return self._discard(key)
         if (found := death_in_trail(guarded, guard.lease_generation)) is not None:
-            if (payload := self._payload(key)) is None:  # it has been dismissed meanwhile
+            if (payload := read_payload(self._queue, key)) is None:  # it has been dismissed meanwhile
                 return False
-            enqueue_or_postpone(Reaction(guard.scope, guard.on_dead, payload, *found), partial(self._removing, key))
+            reaction = Reaction(guard.scope, guard.on_dead, payload, *found)
+            enqueue_or_postpone(self._queue, reaction, partial(self._removing, key))
             return True
         if guarded.state in FINISHED_STATES:
             return self._discard(key)
@@ -134,9 +145,6 @@ class PostponedJobs:
                 return self._move(key, guard)
             without_room.add(guard.scope)
         return False
-
-    def _payload(self, key: PostponedKey) -> bytes | None:
-        return self._queue.data(PAYLOADS_FAMILY).get(key.encode())
 
     def _discard(self, key: PostponedKey) -> bool:
         with self._removing(key):
@@ -147,3 +155,10 @@ class PostponedJobs:
         with self._queue.transaction() as tx:
             delete_rows(tx, key)
             yield tx
+
+
+def _with_time_left(spec: JobSpec, now_us: int) -> JobSpec:
+    """Make a job that has expired meanwhile expire in the queue, which would otherwise reject its whole block."""
+    if spec.expires_at is None:
+        return spec
+    return spec._replace(expires_at=None, expires_secs=max(spec.expires_at - now_us, 1) / 1_000_000)

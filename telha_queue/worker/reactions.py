@@ -27,7 +27,6 @@ from telha_queue.errors import (
     IdempotencyConflict,
     JobError,
     JobNotFound,
-    PayloadTooLarge,
     PermissionDenied,
     UniqueConflict,
 )
@@ -38,7 +37,15 @@ from telha_queue.queue import Queue
 from telha_queue.transaction import Transaction
 from telha_queue.worker.deaths import Death
 from telha_queue.worker.execution.outcome import REJECTIONS, summarize
-from telha_queue.worker.follow_ups import DISMISSED_HEADER, GUARD_ATTEMPTS, LEASE_HEADER, Guard, Reaction, delete_rows
+from telha_queue.worker.follow_ups import (
+    DISMISSED_HEADER,
+    GUARD_ATTEMPTS,
+    LEASE_HEADER,
+    Guard,
+    Reaction,
+    delete_rows,
+    enqueue_with,
+)
 from telha_queue.worker.job import Job
 from telha_queue.worker.retry_classification import Permanent, Retry
 from telha_queue.worker.task import AnyTask, task
@@ -48,6 +55,7 @@ log = logging.getLogger("telha_queue.worker")
 REFUSALS = (*REJECTIONS, BacklogFull, CorruptionError, IdempotencyConflict, JobNotFound, UniqueConflict)
 """Errors that may concern only the reaction, and that repeating the write would not overcome."""
 PURGED_WARNING = "job %s was purged before its guard ran; if it crashed, it gets no on_dead job"
+_PERMISSION_REMEDY = "; if the token may enqueue it but its backlog is full, upgrade the server to 0.6.0 or later"
 _UNKNOWN = "unknown"
 
 
@@ -70,7 +78,7 @@ def store_failure(queue: Queue, on_dead: JobSpec | None, failure: Failure) -> Jo
     stored = queue.fail(record, failure.error, **_options_of(failure))
     if stored.dead_reason is not None:  # refused above, or the settings or the time have changed
         try:
-            _react_afterwards(queue, *follow_ups(stored.dead_reason, has_dependents=stored.has_dependents))
+            _write_reaction(queue, *follow_ups(stored.dead_reason, has_dependents=stored.has_dependents), failure=None)
         except JobError as error:
             log_refusal(record.job_id, error)
     return stored
@@ -103,14 +111,6 @@ def _fail_and_react(queue: Queue, failure: Failure, reaction: Reaction, guard: G
     return stored
 
 
-def _react_afterwards(queue: Queue, reaction: Reaction, guard: Guard | None) -> None:
-    """Store the reaction to a failure that has been stored without it."""
-    try:
-        _write_reaction(queue, reaction, guard, None)
-    except PayloadTooLarge:  # a single job may be larger than a transaction
-        queue.enqueue(reaction.scope, **reaction.spec._asdict())
-
-
 def _write_reaction(
     queue: Queue, reaction: Reaction, guard: Guard | None, failure: Failure | None
 ) -> tuple[list[JobRecord], bool]:
@@ -129,7 +129,9 @@ def _write_reaction(
                 tx.fail(failure.lease, failure.error, **_options_of(failure))
             if postpones:
                 reaction.postpone(tx)
-            else:
+            elif failure is None:
+                enqueue_with(queue, tx, reaction.scope, [spec])
+            else:  # a reaction that is too large must not precede the failure
                 tx.enqueue_many(reaction.scope, [spec])
             if dismissed is not None:
                 tx.enqueue_many(reaction.scope, [dismissed.dismissal])
@@ -150,11 +152,13 @@ def _write_reaction(
     return write(postpones=True, dismissed=None)
 
 
-def enqueue_or_postpone(reaction: Reaction, begin: Callable[[], AbstractContextManager[Transaction]]) -> None:
+def enqueue_or_postpone(
+    queue: Queue, reaction: Reaction, begin: Callable[[], AbstractContextManager[Transaction]]
+) -> None:
     """Add a reaction to the transaction that `begin` opens, or to a second one as rows if the backlog is full."""
     try:
         with begin() as tx:
-            tx.enqueue_many(reaction.scope, [reaction.spec])
+            enqueue_with(queue, tx, reaction.scope, [reaction.spec])
     except BacklogFull:
         with begin() as tx:
             reaction.postpone(tx)
@@ -175,7 +179,8 @@ def _log_postponement(reaction: Reaction) -> None:
 
 def log_refusal(job_id: UUID, error: JobError) -> None:
     """Report that the queue has rejected the reaction or guard of a job."""
-    log.error("job %s: could not enqueue its on_dead job: %s", job_id, error)
+    remedy = _PERMISSION_REMEDY if isinstance(error, PermissionDenied) else ""
+    log.error("job %s: could not enqueue its on_dead job: %s%s", job_id, error, remedy)
 
 
 def add_guards(jobs: Iterable[Job]) -> None:
@@ -234,7 +239,7 @@ def run_guard(job: Job) -> None:
         raise Permanent(f"jobs of kind {GUARD_KIND} are enqueued only by workers, for on_dead") from None
     try:
         if (found := _find_death(job, first_lease)) is not None:
-            _complete_with(job, Reaction(job.scope, on_dead, job.payload, *found))
+            enqueue_or_postpone(job.queue, Reaction(job.scope, on_dead, job.payload, *found), job.completing)
         else:
             with job.completing():
                 pass
@@ -242,14 +247,6 @@ def run_guard(job: Job) -> None:
         raise Retry(summarize(error)) from None
     with suppress(JobError):  # without the permission to write, it is left to retention
         job.queue.purge(job.scope, [job.job_id])
-
-
-def _complete_with(guard_job: Job, reaction: Reaction) -> None:
-    try:
-        enqueue_or_postpone(reaction, guard_job.completing)
-    except PayloadTooLarge:  # a single job may be larger than a transaction
-        with guard_job.completing():
-            guard_job.queue.enqueue(reaction.scope, **reaction.spec._asdict())
 
 
 def _find_death(guard_job: Job, first_lease: int) -> tuple[Death, int] | None:

@@ -10,7 +10,7 @@ A job passes through these components:
 Meanwhile the queue's lease keeper renews leases without the GIL, and `LeaseMonitor` reports lost leases and timeouts
 to the executor. `CancellationWatcher` finds cancelled jobs, `Reclaimer` reclaims the leases of dead workers, and
 `Announcer` keeps the worker in `Queue.workers`. `OutcomeReporter` counts and logs the written outcomes.
-`PostponedJobs` enqueues the jobs of `on_dead` that a full backlog has refused.
+`PostponedJobs` enqueues the jobs of `on_dead` and `Job.completing` that a full backlog has refused.
 
 `Settings` validates the arguments, `RunLoop` waits for a reason to stop, and `StopSequence` stops the components.
 """

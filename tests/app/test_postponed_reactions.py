@@ -5,9 +5,11 @@ from contextlib import ExitStack, closing, contextmanager, suppress
 from types import SimpleNamespace
 
 import pytest
+from click.testing import CliRunner
 
 from telha_queue import App, JobState, QueueConfig, Scope
 from telha_queue.bulk import JobFilter
+from telha_queue.cli.app import telha
 from telha_queue.config import GUARD_KIND, MAX_BATCH_BYTES
 from telha_queue.errors import PermissionDenied
 from telha_queue.facade.operations import Permission
@@ -280,6 +282,71 @@ def test_payload_larger_than_a_transaction(app, max_attempts):
     assert reasons(seen) == ["attempts"]
 
 
+@pytest.mark.matrix
+@pytest.mark.parametrize("spare_bytes", [-1, 0, 300])
+@pytest.mark.parametrize("ending", ["failure", "crash", "crash with a refused guard", "purge"])
+def test_payload_too_large_for_a_row_is_read_from_the_dead_job(app, caplog, ending, spare_bytes):
+    task, seen = declare(app, lambda name: 1 / 0, max_attempts=1)
+    size = MAX_BATCH_BYTES - spare_bytes - len(task.spec("").payload)
+    limit = {} if ending == "crash with a refused guard" else {"kinds": "mark_failed"}
+    with app.testing(config=QueueConfig(max_payload_bytes=2 * MAX_BATCH_BYTES)) as queue:
+        job_id = task.enqueue("x" * size).job_id
+        with full_backlog(app, **limit):
+            if ending.startswith("crash"):
+                crash(app, queue)
+                reclaim(queue)
+            queue.run_due()
+            assert rows(queue) == [1, 0]
+            if ending == "purge":
+                queue.purge(app.scope, [job_id])
+        queue.run_due()
+        assert rows(queue) == [0, 0]
+    assert [len(each[0]) for each in seen] == ([] if ending == "purge" else [size])
+    assert (f"job {job_id}: could not enqueue its on_dead job: " in caplog.text) == (ending == "purge")
+
+
+def test_crash_that_retention_removes_before_a_refused_guard_is_logged(app, caplog):
+    task, seen = declare(app, max_attempts=1)
+    with app.testing(config=QueueConfig(purge_after_secs=60)) as queue:
+        job_id = task.enqueue("bad").job_id
+        with full_backlog(app):
+            crash(app, queue)
+            reclaim(queue)
+        queue.clock.advance(DAY_SECS)
+        queue.reap_expired()
+        queue.run_due()
+    assert seen == []
+    assert f"job {job_id} was purged before its guard ran" in caplog.text
+
+
+def run_jobs_command(*arguments, **options):
+    result = CliRunner().invoke(telha, ["jobs", *map(str, arguments)], catch_exceptions=False, **options)
+    assert result.exit_code == 0, result.output
+    return result
+
+
+def test_export_includes_postponed_reactions_or_warns(served_directory):
+    def export(*options):
+        result = run_jobs_command("export", "--path", served_directory, *options)
+        lines = {json.loads(line)["kind"]: line for line in result.stdout.splitlines()}
+        return lines, "wait for room in a backlog" in result.stderr
+
+    with closing(App(served_directory)) as app:
+        task, seen = declare(app, max_attempts=1)
+        dead, _ = task.enqueue("bad"), task.enqueue("running")
+        with full_backlog(app), pytest.raises(WorkerLost):
+            run_due(app.queue, app.tasks, lost_at="leased", lost_after=1)
+        assert export()[0].keys() == {"parse", "blocker", "mark_failed"}
+        assert export("--kind", "mark_failed") == ({}, True)
+        assert export("--scope", "other") == export("--state", "completed") == ({}, False)
+        [line] = export("--state", "pending")[0].values()
+        assert json.loads(line)["scope"] == "app"
+        run_jobs_command("enqueue", "--jsonl", "-", "--path", served_directory, input=line)
+        assert [job.priority for job in app.queue.list(kinds="mark_failed")] == [7]
+        run_due(app.queue, app.tasks)  # the copy has the key of the postponed job, so only one of them runs
+    assert seen == [("bad", app.scope, dead.job_id, "attempts", "OSError: unreadable")]
+
+
 @pytest.fixture
 def with_token(served_directory):
     """A function that returns an app whose token has only the app's scope, and the owner's app."""
@@ -356,3 +423,4 @@ def test_server_that_denies_the_rows_loses_only_refused_reactions(with_token, mo
             assert app.worker().run(until_idle=True) == 0
         assert (handle.record().dead_reason, reasons(seen)) == ("attempts", ["attempts"])
     assert "could not enqueue its on_dead job: " in caplog.text
+    assert "upgrade the server to 0.6.0" in caplog.text

@@ -233,60 +233,6 @@ def test_handler_that_is_cut_short_after_the_block(app, connect, ledger, ending)
 
 
 @pytest.fixture
-def refused(app, connect, ledger):
-    """A job that commits inside its block, whose follow-up meets a full backlog."""
-
-    @app.task
-    def refund() -> None: ...
-
-    @app.task(on_dead=refund)
-    def charge() -> None:
-        job, connection = current_job(), connect()
-        with job.completing(using=connection) as tx, connection:
-            connection.execute(ledger.insert(1))
-            tx.enqueue(job.scope, "mail", b"{}")
-
-    app.queue.set_limit("mail", kinds="mail", waiting=1)
-    return charge.enqueue()
-
-
-def test_refused_follow_up_waits_for_room(app, ledger, refused, run):
-    app.task("mail")(lambda: None).enqueue()
-    run(refused)
-    assert (refused.result(0), ledger.amounts()) == (None, [1])
-    assert [len(app.queue.list(kinds=kind)) for kind in ("mail", "refund")] == [2, 0]
-
-
-@pytest.mark.matrix(keep=["room", "stop"])
-@pytest.mark.parametrize("then", ["room", "stop", "cancel", "time"])
-def test_refused_follow_up_delays_no_other_job(app, ledger, receipt, refused, caplog, monkeypatch, then):
-    app.queue.enqueue(app.scope, "mail")
-    with app.worker(concurrency=1, prefetch=0) as worker:
-        wait_until(lambda: any("until there is room" in line for line in warnings(caplog)))
-        receipt.enqueue().result(TIMEOUT_SECS)
-        assert refused.record().state is JobState.LEASED
-        if then == "room":
-            app.queue.set_limit("mail", kinds="mail", waiting=2)
-        elif then == "cancel":
-            app.queue.bulk("cancel", JobFilter(kinds=("charge",)), actor="test")
-        elif then == "time":
-            monkeypatch.setattr("telha_queue.worker.leasing.external_commits.MAX_ROOM_SECS", 0)
-        else:
-            worker.stop(0)
-        assert then == "stop" or worker.wait_idle(TIMEOUT_SECS)
-    assert (refused.record().state, ledger.amounts()) == (JobState.COMPLETED if then == "room" else JobState.DEAD, [1])
-    assert then != "stop" or "a retry would repeat them: BacklogFull" in refused.record().last_error
-
-
-def test_run_due_ends_a_job_whose_follow_up_never_finds_room(app, ledger, refused):
-    app.queue.enqueue(app.scope, "mail")
-    run_due(app.queue, app.tasks)
-    with pytest.raises(errors.JobFailed, match="a retry would repeat them: BacklogFull"):
-        refused.result(0)
-    assert ledger.amounts() == [1]
-
-
-@pytest.fixture
 def pooled(postgres_url, connect, exhausted_pool):
     """An app whose middleware owns a transaction, and with it the last connection of a pooler."""
     connections = []

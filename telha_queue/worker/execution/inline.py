@@ -7,7 +7,7 @@ only for async resources, and for async middleware around a synchronous handler.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack
 from datetime import timedelta
 
 from telha_queue._internal._facade import token
@@ -16,7 +16,7 @@ from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.config import SCHEDULE_KIND
 from telha_queue.engines.lease_status import status_of
-from telha_queue.errors import BacklogFull, ConfigError, JobNotFound, LeaseConflict
+from telha_queue.errors import ConfigError, JobNotFound, LeaseConflict
 from telha_queue.job import Exact, JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -103,25 +103,14 @@ def run_due(
     postponed = PostponedJobs(queue, scope, list(by_kind.values()))
     ttl_secs = policy.lease_ttl_secs(None, queue.config)
     results: list[JobRecord] = []
-    refused: list[Job] = []  # their deferred blocks of `Job.completing` wait for room in a backlog
 
     def lease(count: int, kinds: Iterable[str]) -> list[JobRecord]:
         return list(queue.lease_many(scope, count, [*map(Exact, kinds)], worker_id=worker_id, lease_ttl_secs=ttl_secs))
 
     def lease_next() -> list[JobRecord]:
-        retry_refused(is_last_try=False)
-        while not (records := lease(1, by_kind)) and (postponed.enqueue() or retry_refused(is_last_try=True)):
+        while not (records := lease(1, by_kind)) and postponed.enqueue():
             pass
         return records
-
-    def retry_refused(*, is_last_try: bool) -> bool:
-        """Return whether any job was waiting."""
-        waiting = refused.copy()
-        for job in waiting:
-            with suppress(BacklogFull):
-                results.append(_settle_deferred(job, invoker.warnings, is_last_try=is_last_try))
-                refused.remove(job)
-        return bool(waiting)
 
     def maybe_crash(point: str) -> None:
         if point == lost_at and len(results) >= lost_after:
@@ -162,12 +151,7 @@ def run_due(
                 if (skip := skips[record.job_id]) is HANDOVER:
                     cleanup.callback(hand_over, record)
                     continue
-                job, outcome = (Job(record, queue, task), skip) if skip else next(handled)
-                try:
-                    result = _settle(job, outcome) if skip else _settle_handled(invoker, job, outcome)
-                except BacklogFull:
-                    refused.append(job)
-                    continue
+                result = _settle(Job(record, queue, task), skip) if skip else _settle_handled(invoker, *next(handled))
                 maybe_crash("settled")
                 results.append(result)
     return results
@@ -188,7 +172,7 @@ def _settle_handled(invoker: Invoker, job: Job, outcome: Outcome) -> JobRecord:
     if job._ending is Ending.DEFERRED:
         log_ignored_error(job, outcome)
         invoker.telemetry.end(job, Done())
-        return _settle_deferred(job, invoker.warnings, is_last_try=False)
+        return skipping_locked(_settle_deferred, job, invoker.warnings)
     if (committed := job._ending_record) is None:
         if job._task.output is not None and job.lost:  # as in a worker, it must not complete late
             outcome = Requeued()
@@ -199,11 +183,11 @@ def _settle_handled(invoker: Invoker, job: Job, outcome: Outcome) -> JobRecord:
     return committed
 
 
-def _settle_deferred(job: Job, warnings: WarnOnce, *, is_last_try: bool) -> JobRecord:
+def _settle_deferred(job: Job, warnings: WarnOnce) -> JobRecord:
     try:
-        return skipping_locked(complete_deferred, job, warnings, is_last_try=is_last_try)
+        return complete_deferred(job, warnings)
     except (LeaseConflict, *REJECTIONS) as error:  # after a conflict, the failure is rejected too
-        return skipping_locked(_write_outcome, job, rejection_failure(Done(), error))
+        return _write_outcome(job, rejection_failure(Done(), error))
 
 
 def _settle(job: Job, outcome: Outcome) -> JobRecord:

@@ -12,7 +12,7 @@ may have no second connection until the transaction ends.
 
 from __future__ import annotations
 
-import time
+import logging
 
 from telha_queue._internal._worker import Ending
 from telha_queue._internal.skip_locked import skipping_locked
@@ -29,11 +29,14 @@ from telha_queue.errors import (
     TooBusy,
 )
 from telha_queue.facade.buffered_reports import commit_with_reports
+from telha_queue.facade.postponed_blocks import with_jobs_postponed
 from telha_queue.job import JobRecord, JobState
-from telha_queue.worker.completing import Completion
+from telha_queue.transaction import WriteSet
 from telha_queue.worker.execution.invoker import log_ignored_error
 from telha_queue.worker.execution.outcome import Done, Failed, Outcome, summarize
 from telha_queue.worker.job import Job
+
+log = logging.getLogger("telha_queue.worker")
 
 _NOT_COMMITTED = Failed(
     "the transaction of completing(using=...) did not commit; commit it before the handler or its middleware ends"
@@ -42,9 +45,10 @@ _NOT_ATOMIC = (
     "job %s (%s): the transaction was committed inside the block of completing(using=...), so the completion is not "
     "atomic with its rows, and a crash could repeat them; commit after the block"
 )
-MAX_ROOM_SECS = 300.0
-"""How long a deferred block waits for room. Its own lease may hold the slot without which the backlog cannot drain."""
-_NO_ROOM = "job %s (%s) stays leased until there is room for the jobs that its block of completing() enqueues: %s"
+_NO_ROOM = (
+    "job %s (%s): the jobs that its block of completing() enqueues are postponed until there is room for all of them; "
+    "if they outnumber the limit, raise it: %s"
+)
 
 
 def unless_committed(outcome: Outcome) -> Outcome:
@@ -52,24 +56,21 @@ def unless_committed(outcome: Outcome) -> Outcome:
     return _NOT_COMMITTED if isinstance(outcome, Done) else outcome
 
 
-def complete_deferred(job: Job, warnings: WarnOnce, *, is_last_try: bool) -> JobRecord:
+def complete_deferred(job: Job, warnings: WarnOnce) -> JobRecord:
     """Write the block of a job whose ending is `DEFERRED`.
 
     Raises InvalidArgument if one of its operations is rejected. That fails the job for good, as a rejected result does,
-    so its rows are not repeated. BacklogFull is passed on, except in the last try or after `MAX_ROOM_SECS`.
+    so its rows are not repeated. A full backlog only postpones the block's new jobs.
     """
     completion = job._completion
     assert completion is not None
     assert completion.work is not None
     warnings.warn(("commit", job.kind), _NOT_ATOMIC, job.job_id, job.kind)
     try:
-        [record, *_], _ = commit_with_reports(job.queue, completion.work, completion.reports)
+        record = _commit_or_postpone(job, completion.work, completion.reports)
     except (JobLocked, LeaseConflict, StorageError, TooBusy):
         raise
     except JobError as error:
-        if isinstance(error, BacklogFull) and not is_last_try and _may_wait_for_room(job, completion):
-            warnings.warn(("backlog", job.kind), _NO_ROOM, job.job_id, job.kind, str(error))
-            raise
         raise InvalidArgument(
             f"the rows were committed inside completing(using=...), so a retry would repeat them: {summarize(error)}"
         ) from None
@@ -77,11 +78,14 @@ def complete_deferred(job: Job, warnings: WarnOnce, *, is_last_try: bool) -> Job
     return record
 
 
-def _may_wait_for_room(job: Job, completion: Completion) -> bool:
-    now = time.monotonic()
-    refused_at = now if completion.refused_at is None else completion.refused_at
-    job._completion = completion._replace(refused_at=refused_at)
-    return now - refused_at < MAX_ROOM_SECS
+def _commit_or_postpone(job: Job, work: WriteSet, reports: WriteSet | None) -> JobRecord:
+    queue = job.queue
+    try:
+        changed, _ = commit_with_reports(queue, work, reports)
+    except BacklogFull as error:
+        changed, _ = commit_with_reports(queue, with_jobs_postponed(work, job.job_id, queue.now_us()), reports)
+        log.warning(_NO_ROOM, job.job_id, job.kind, error)
+    return changed[0]
 
 
 def has_unstored_writes(job: Job) -> bool:

@@ -6,8 +6,7 @@ other calls.
 
 After a transient storage error, a write is retried until it succeeds or the lease is lost, so that a briefly full disk
 does not cause finished work to run again. An outcome that is permanently rejected is replaced with a failure. That of
-a job that another transaction has locked is set aside, and retried between the other writes. So is a deferred block
-of `Job.completing` that a full backlog refuses.
+a job that another transaction has locked is set aside, and retried between the other writes.
 """
 
 from __future__ import annotations
@@ -27,7 +26,6 @@ from telha_queue._internal.skip_locked import LOCKED_RETRY_SECS, skipping_locked
 from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.engines.optional import has_database
 from telha_queue.errors import (
-    BacklogFull,
     CorruptionError,
     InvalidArgument,
     JobError,
@@ -65,7 +63,6 @@ _OVERDUE_SECS = 0.25
 _DATABASE_OVERDUE_SECS = 5.0
 """On PostgreSQL, leasing beside a slow write takes a new connection and several more calls, which would be as slow."""
 _POLL_SECS = 0.005
-_WAITS = (JobLocked, BacklogFull)
 _LINGER_SECS = 0.002
 """With prefetch, how long to wait for more outcomes before writing a batch."""
 
@@ -269,13 +266,13 @@ class OutcomeWriter:
             self._write([job], self._fail_alone)
 
     def _set_locked_aside(self, batch: Sequence[RunningJob]) -> Sequence[RunningJob]:
-        """Move the jobs that wait for a lock or for room in a backlog to `_locked`, and return the others."""
-        locked = [job for job in batch if type(job.write_result) in _WAITS]
+        """Move the locked jobs to `_locked`, and return the others."""
+        locked = [job for job in batch if type(job.write_result) is JobLocked]
         if not locked or self._abandons_locked:
             for job in locked:
                 job.write_result = StorageError(str(job.write_result))
             return batch
-        others = [job for job in batch if type(job.write_result) not in _WAITS]
+        others = [job for job in batch if type(job.write_result) is not JobLocked]
         for job in locked:
             job.write_result = None
         if not self._locked:  # slow retries are less frequent
@@ -313,7 +310,7 @@ class OutcomeWriter:
     def _complete_deferred(self, jobs: Sequence[RunningJob]) -> None:
         [job] = jobs
         try:
-            job.write_result = complete_deferred(job, self._warnings, is_last_try=self._stop_retrying.is_set())
+            job.write_result = complete_deferred(job, self._warnings)
         except LeaseConflict as conflict:  # see `_fail_alone`
             job.write_result = conflict
         self._on_answer()
