@@ -135,6 +135,17 @@ def test_stored_overlapping_steps_and_postponed_reaction_continue(app):
     assert effects == [("failed", "unreadable")]
 
 
+@pytest.mark.parametrize("app", ["format_1_postponed"], indirect=True)
+def test_stored_postponed_guard_and_block_continue(app):
+    stored_deaths.declare(app, effects := [])
+    assert {job.kind for job in app.queue.list()} == {"parse", "charge", "blocker"}
+    app.queue.remove_limit("backlog")
+    run_due(app.queue, app.tasks)
+    mail, audit = app.queue.list(kinds=["mail", "audit"])
+    assert (mail.payload, mail.priority, mail.headers, mail.unique_key) == (b"\xff", 3, {"to": "ana"}, "daily")
+    assert (audit.waits_for, [name for name, _ in effects]) == ((mail.job_id,), ["crashed"])
+
+
 def test_clean_up_waits_only_for_the_stored_handler_that_has_not_stopped(tmp_path):
     stored_clean_up.declare(app := App("unused"), effects := [])
     directory = shutil.copytree(stored_clean_up.RECORDING / "queue", tmp_path / "queue")
