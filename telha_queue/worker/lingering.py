@@ -119,9 +119,10 @@ class Lingering:
 
     def _watch(self, inbox: Inbox[Request]) -> None:
         engine = self._queue._engine
+        can_watch = bool(reads_finished_jobs(engine))
         while inbox.take() or self._watched:
             try:
-                ticket = engine.finished_ticket(ANY_JOB) if reads_finished_jobs(engine) else None
+                ticket = engine.finished_ticket(ANY_JOB) if can_watch else None
                 self._check()
                 if ticket is None:
                     time.sleep(_POLL_SECS)

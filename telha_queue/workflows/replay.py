@@ -196,8 +196,7 @@ class Replay:
         ahead = self._ahead
         if len(ahead) > 1 and self._halt is None:
             step = ahead[0]
-            is_same_input = (step.input == digest and not step.checksum) or has_input(step, digest)  # saves a call
-            if step.name == name and step.type == step_type and is_same_input and step.exception is None:
+            if step.name == name and step.type == step_type and has_input(step, digest) and step.exception is None:
                 self._last_number = step.number
                 return ahead.popleft()
         return None
