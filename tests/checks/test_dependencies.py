@@ -4,6 +4,7 @@ import ast
 import runpy
 import sys
 
+from tests.checks.import_statements import import_statements
 from tests.checks.pages import ROOT
 
 SCRIPT = runpy.run_path(str(ROOT / "scripts" / "lowest_versions.py"))
@@ -54,12 +55,11 @@ def distributions_imported_by(path):
     source = path.read_text().replace(
         "if TYPE_CHECKING:\n    from typing_extensions ", "if TYPE_CHECKING:\n    from typing "
     )
-    for node in ast.walk(ast.parse(source)):
-        if isinstance(node, (ast.Import, ast.ImportFrom)):
-            for module in [node.module] if isinstance(node, ast.ImportFrom) else [each.name for each in node.names]:
-                package = ".".join(module.split(".")[: 2 if module.startswith("google.") else 1])
-                if package not in sys.stdlib_module_names and package not in UNDECLARED:
-                    yield DISTRIBUTIONS.get(package, package)
+    for node in import_statements(source):
+        for module in [node.module] if isinstance(node, ast.ImportFrom) else [each.name for each in node.names]:
+            package = ".".join(module.split(".")[: 2 if module.startswith("google.") else 1])
+            if package not in sys.stdlib_module_names and package not in UNDECLARED:
+                yield DISTRIBUTIONS.get(package, package)
 
 
 def test_imported_packages_are_declared():

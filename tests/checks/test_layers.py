@@ -7,6 +7,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.checks.import_statements import import_statements
+
 ROOT = Path(__file__).resolve().parents[2]
 PACKAGE = ROOT / "telha_queue"
 UPPER_LAYERS = ("telha_queue.cli", "telha_queue.worker", "telha_queue.server", "telha_queue.client")
@@ -27,10 +29,10 @@ def imports(path: Path, name: str = "") -> set[str]:
     `from a import b` yields "a.b", whether b is a module or an attribute.
     """
     found = set()
-    for node in ast.walk(ast.parse(path.read_text(), str(path))):
+    for node in import_statements(path.read_text()):
         if isinstance(node, ast.Import):
             found |= {alias.name for alias in node.names}
-        elif isinstance(node, ast.ImportFrom):
+        else:
             parts = name.split(".")
             keep = len(parts) - node.level + (path.name == "__init__.py")
             base = [*parts[:keep], node.module or ""] if node.level else [node.module or ""]

@@ -19,6 +19,7 @@ from telha_queue.testing import ManualClock
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.engine.wait_spy import WaitSpy
 from tests.owners import kill_owner, owner_pids
+from tests.selection import scaled
 
 ACME = Scope.named("acme")
 
@@ -136,7 +137,7 @@ def test_threads_lose_and_repeat_nothing_while_owners_are_killed(queue, shared_p
     with ThreadPoolExecutor(8) as threads:
         workers = [threads.submit(work) for _ in range(8)]
         try:
-            for _ in range(10):
+            for _ in range(scaled(10)):
                 assert all(progress.acquire(timeout=TIMEOUT_SECS) for _ in range(300))
                 os.kill(launch.describe(shared_path).pid, signal.SIGKILL)
                 queue.counts()
