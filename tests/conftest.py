@@ -26,7 +26,8 @@ from telha_queue.engines.interface import Engine
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.testing import ManualClock
-from tests import parts, selection
+from tests import parts, selection, staggered_imports
+from tests.costs import CostRecorder, read_costs
 from tests.owners import shared_path as shared_path
 from tests.polling import TIMEOUT_SECS
 from tests.postgres.fixtures import make_postgres_url, pgbouncer, postgres, postgres_schema, postgres_url  # noqa: F401
@@ -195,6 +196,7 @@ def tmpfs_path() -> Iterator[Path]:
 def pytest_addoption(parser: pytest.Parser) -> None:
     """Add the options that `make test`, `make test-part` and `make test-recent` use."""
     parser.addoption("--quick", action="store_true", help="omit long tests and repeated combinations")
+    parser.addoption("--record-costs", action="store_true", help="omit no test for its cost; update tests/costs.json")
     parser.addoption("--part", choices=parts.DIRECTORIES, help="run only the tests of one part of the project")
     parser.addoption("--shard", type=int, nargs=2, metavar=("K", "N"), help="run only shard K, modulo N, of N shards")
     parser.addoption("--stop-at", type=int, help="skip the tests that have not started by this Unix time")
@@ -202,10 +204,14 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_configure(config: pytest.Config) -> None:
-    """Register the markers. With `--quick`, shorten random tests and put `tmp_path` on tmpfs too."""
+    """Register the markers and plugins. With `--quick`, shorten random tests and put `tmp_path` on tmpfs too."""
     config.addinivalue_line("markers", selection.MARKER)
     config.addinivalue_line("markers", LINUX_MARKER)
     selection.is_quick = config.getoption("quick")
+    if config.getoption("record_costs"):
+        config.pluginmanager.register(CostRecorder())
+    if selection.is_quick and hasattr(config, "workerinput"):
+        config.pluginmanager.register(staggered_imports)
     if selection.is_quick:
         settings.register_profile("quick", settings(), max_examples=selection.scaled(settings().max_examples))
         settings.load_profile("quick")
@@ -234,6 +240,9 @@ def pytest_itemcollected(item: pytest.Item) -> None:
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Deselect the tests that `--quick`, `--part` and `--shard` omit."""
     selected = selection.quick_tests(items) if selection.is_quick else set(items)
+    is_whole_suite = config.args_source is not pytest.Config.ArgsSource.ARGS  # only that has a time limit
+    if selection.is_quick and is_whole_suite and not config.getoption("record_costs"):
+        selected = selection.affordable_tests(selected, read_costs())
     if part := config.getoption("part"):
         selected = {item for item in selected if parts.part_of(item) == part}
     if shard := config.getoption("shard"):

@@ -135,6 +135,7 @@ def test_permanent_error_is_stored_with_its_reaction(app):
 
 
 @pytest.mark.parametrize("ending", ["reaper", "max_crashes", "expiry", "retry"])
+@pytest.mark.matrix(keep=["*"])
 def test_crash(app, ending):
     task, seen = declare(app)
     options = {"max_crashes": {}, "expiry": {"expires_secs": 60}}.get(ending, {"max_attempts": 1})

@@ -38,7 +38,7 @@ def test_preview_detects_format(data: bytes, format_name: str, text: str) -> Non
         (b"\xff" * 256, False),
         (b"\xff" * 257, True),
     ],
-    ids=str,
+    ids=lambda value: f"{len(value)} bytes" if isinstance(value, bytes) else None,
 )
 def test_preview_reports_truncation(data: bytes, is_truncated: bool) -> None:
     preview = contents_of(data)
