@@ -44,7 +44,7 @@ def read_entries(block: bytes) -> Iterator[bytes]:
 
 def append_entry(log: bytearray, entry: bytes) -> None:
     is_first = True
-    while entry:
+    while entry or is_first:  # an entry may be empty
         if (padding := -len(log) % BLOCK_BYTES) < HEADER_BYTES:
             log += bytes(padding)
         room = BLOCK_BYTES - len(log) % BLOCK_BYTES - HEADER_BYTES
