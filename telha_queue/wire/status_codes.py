@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from importlib import import_module
 from typing import Any
 from uuid import UUID
 
@@ -11,6 +12,8 @@ from google.rpc.status_pb2 import Status  # type: ignore[import-untyped]
 from telha_queue import errors
 from telha_queue.errors import JobError
 from telha_queue.wire import messages
+
+import_module("google.protobuf.any_pb2")  # status_pb2 needs it loaded, but its own import may be lazy
 
 DETAILS_KEY = "grpc-status-details-bin"
 """The trailing metadata key under which gRPC carries status details."""

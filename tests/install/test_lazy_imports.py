@@ -73,6 +73,10 @@ def test_no_module_hides_an_exported_name(run_lazily: Run) -> None:
     assert run_lazily(EXPORTED_MODULES) == "Task task periodic\n"
 
 
+def test_grpc_error_details_can_be_encoded(run_lazily: Run) -> None:
+    assert run_lazily("from telha_queue.wire.status_codes import Status; print(Status(code=5).ByteSize())") == "2\n"
+
+
 def test_old_module_works_as_the_first_import(run_lazily: Run) -> None:
     assert run_lazily("from telha_queue.upkeep import FindingKind; print(FindingKind.JOB_KEY)") == "job_key\n"
 
