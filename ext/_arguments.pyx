@@ -110,7 +110,8 @@ cdef class _Reader:
         elif cls in self.layouts:
             return None
         fields, is_model = self.fields_of(value), hasattr(cls, "__pydantic_extra__")
-        if not (is_model and getattr(value, "__pydantic_extra__", None)):
+        is_proxy = value.__class__ is not cls
+        if not is_proxy and not (is_model and getattr(value, "__pydantic_extra__", None)):
             self.layouts[cls] = None if fields is None else (tuple(fields), is_model)
         return fields
 
