@@ -128,7 +128,7 @@ cdef class _Reader:
             elif members := self.members_of(value):
                 self.members += len(members)
                 if self.members <= MAX_MEMBERS:
-                    unvisited.extend(members)
+                    unvisited += members  # unlike `extend`, it fails for some proxies, and their digests depend on that
                     if isinstance(members, DICT):
                         unvisited.extend(members.values())
         return self.members + string_members <= MAX_MEMBERS

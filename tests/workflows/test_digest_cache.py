@@ -134,6 +134,11 @@ def test_argument_that_changes_while_it_is_digested_is_not_cached(computed):
     assert call_digest(print, ([1],), {}) == expected
 
 
+def test_proxies_have_the_digest_of_release_0_5():
+    lazy = pytest.importorskip("django.utils.functional").SimpleLazyObject
+    assert call_digest(print, ([1, lazy(lambda: {1: 2}), lazy(object)],), {}) == "adf6743bc05422cf"
+
+
 def test_cache_is_bounded(monkeypatch):
     monkeypatch.setattr(inputs, "MAX_CACHED_DIGESTS", 10)
     for number in range(25):
