@@ -27,13 +27,14 @@ from itertools import chain, groupby, islice, repeat
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
-from telha_queue._internal._facade import NewJob, new_job
+from telha_queue._internal._facade import NewJob, new_job, token
 from telha_queue._internal.green import green_library
 from telha_queue._internal.named_tuples import field_values
 from telha_queue._internal.retry_period import is_late
 from telha_queue._internal.skip_locked import skipping_locked
-from telha_queue.config import MAX_BATCH_JOBS
-from telha_queue.engines.interface import JobGroup, LeaseToken, TransactionResult
+from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
+from telha_queue.data import STEPS_PREFIX
+from telha_queue.engines.interface import DataWrite, JobGroup, JobUpdate, LeaseToken, TransactionResult
 from telha_queue.engines.optional import has_database, shares_directory
 from telha_queue.engines.rules.updates import fenced
 from telha_queue.errors import CorruptRecord, JobError, JobLocked, ServerUnreachable, StorageError, TooBusy
@@ -151,7 +152,7 @@ class Combiner:
         """Like `Queue.transaction`, but it may share a write. See `_is_independent`."""
         if not self._combines_threads:
             return self._queue.transaction()
-        return Transaction(self.commit, self._queue._now_us, self._queue._max_payload_bytes)
+        return Transaction(self._commit, self._queue._now_us, self._queue._max_payload_bytes)
 
     def update(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
         """Like `Engine.update`, for a checkpoint or a report of progress."""
@@ -165,10 +166,26 @@ class Combiner:
         [job], _ = self._write(self._transaction_request(WriteSet([fenced(token, command)], {}, [], [])), write_alone)
         return job
 
-    def commit(self, work: WriteSet) -> TransactionResult:
-        """Write validated operations, as the end of a `transaction` does."""
-        if not self._combines_threads:
-            return self._queue._commit(work, False)
+    def write_steps(
+        self, job: JobRecord, rows: Sequence[tuple[bytes, bytes | None]], resets_attempts: bool
+    ) -> JobRecord | None:
+        """Extend a lease and write rows of `STEPS_FAMILY`, without the cost of a `Transaction`.
+
+        Returns None, with nothing stored, if the rows may exceed one of its limits.
+        """
+        puts, size_bytes = [], 0
+        for key, value in rows:
+            puts.append(put := DataWrite(STEPS_PREFIX + key, value))
+            size_bytes += len(put.key) + len(value or b"")
+        if size_bytes > min(self._queue._max_payload_bytes, MAX_BATCH_BYTES) or len(puts) > MAX_BATCH_JOBS:
+            return None
+        lease, operation = token(job), Operation.RESET if resets_attempts else Operation.EXTEND
+        fence = JobUpdate(lease.scope, lease.job_id, Command(operation, lease.worker_id, lease.lease_generation))
+        work = WriteSet([fence], {}, puts, [])
+        [written], _ = self._commit(work) if self._combines_threads else self._queue._commit(work, False)
+        return written
+
+    def _commit(self, work: WriteSet) -> TransactionResult:
         return self._write(self._transaction_request(work), partial(self._queue._commit, work, False))
 
     def _transaction_request(self, work: WriteSet) -> _Write | None:

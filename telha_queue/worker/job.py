@@ -17,19 +17,15 @@ from operator import methodcaller
 from typing import Any, Protocol, cast
 from uuid import UUID
 
-from telha_queue._internal._facade import token
 from telha_queue._internal._worker import Ending, JobBase
 from telha_queue._internal.locks import renew_in_forks
 from telha_queue._internal.times import to_secs
-from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
-from telha_queue.data import STEPS_FAMILY, STEPS_PREFIX
-from telha_queue.engines.interface import DataWrite, JobUpdate
+from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import ConfigError, InvalidArgument, JobError, JobNotFound, LeaseConflict, UnsupportedByEngine
 from telha_queue.facade.arguments import progress
 from telha_queue.facade.buffered_reports import reports_of
 from telha_queue.facade.limit_arguments import reported_cost
 from telha_queue.job import JobRecord
-from telha_queue.model.transitions import Command, Operation
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction, WriteSet
@@ -430,29 +426,19 @@ class Job(JobBase):
         self._report_progress(None)
 
     def _write_rows(self, rows: Sequence[tuple[bytes, bytes | None]], *, resets_attempts: bool = False) -> None:
-        """Like `_fenced`, for only rows of `STEPS_FAMILY`, where None deletes. Every step does this.
-
-        It omits the `Transaction` unless one of its limits may apply, or the application has overridden it.
-        """
-        queue, puts, size_bytes = self.queue, [], 0
-        for key, value in rows:
-            puts.append(put := DataWrite(STEPS_PREFIX + key, value))
-            size_bytes += len(put.key) + len(value or b"")
-        fits = size_bytes <= min(queue._max_payload_bytes, MAX_BATCH_BYTES) and len(puts) <= MAX_BATCH_JOBS
-        if not fits or (combiner := queue._combiner()) is None:
-            with self._fenced(resets_attempts=resets_attempts) as tx:
-                for key, value in rows:
-                    if value is None:
-                        tx.delete(STEPS_FAMILY, key)
-                    else:
-                        tx.put(STEPS_FAMILY, key, value)
+        """Like `_fenced`, for only rows of `STEPS_FAMILY`, where None deletes. Every step does this."""
+        combiner = self.queue._combiner()
+        if combiner is not None and (written := combiner.write_steps(self.record, rows, resets_attempts)) is not None:
+            if resets_attempts and self.record.attempts:
+                self.record = written
+            self._report_progress(None)
             return
-        lease, operation = token(self.record), Operation.RESET if resets_attempts else Operation.EXTEND
-        fence = JobUpdate(lease.scope, lease.job_id, Command(operation, lease.worker_id, lease.lease_generation))
-        [written], _ = combiner.commit(WriteSet([fence], {}, puts, []))
-        if resets_attempts and self.record.attempts:
-            self.record = written
-        self._report_progress(None)
+        with self._fenced(resets_attempts=resets_attempts) as tx:
+            for key, value in rows:
+                if value is None:
+                    tx.delete(STEPS_FAMILY, key)
+                else:
+                    tx.put(STEPS_FAMILY, key, value)
 
     def _on_conflict(self) -> None:
         """Note that the queue has rejected a write under this lease."""
