@@ -253,15 +253,18 @@ class App:
         `retries_before_except=False`, every error reaches it at once, and what the function raises decides the retry.
 
         With `linger_secs`, up to an hour, `wait`, `wait_any` and `sleep` keep the lease and the slot for that long
-        before they suspend the workflow, so a short wait causes no replay. Results and stored steps are the same.
+        before they suspend the workflow, so a short wait causes no replay.
 
         - The time counts from the start of each wait. A longer sleep suspends at once.
         - At most half of a lane's slots, and of the workflow's `concurrency`, are used in this way. A workflow never
-          lingers in a worker with one slot, in `testing`, or if a crash would make it dead.
+          lingers in a worker with one slot, in `testing`, if a crash would make it dead, or in the wait that a crash
+          has interrupted.
         - It is suspended, without using an attempt, when its worker stops, is about to be replaced or waits until it is
-          idle, and when an asyncio timeout cancels the wait.
-        - It counts as running: a pause does not hold it back, and its run time includes the wait. `timeout_secs` and
-          `progress_secs` begin again after each wait.
+          idle, when the wait is cancelled, and when another branch calls the flow.
+        - Under a `running` limit or a pause, a run that has lasted `linger_secs` is suspended at its next wait.
+        - Its run time includes the wait, but `timeout_secs` and `progress_secs` begin again after each one.
+        - Other asyncio tasks and timers go on meanwhile, so code that depends on them is not deterministic. In
+          particular, an `asyncio.timeout` counts the wait, and may then cancel a later step.
         - Through a server, it looks every 50 ms for a signal that another worker has delivered.
         """
         secs = to_secs(linger_secs)

@@ -16,6 +16,7 @@ from uuid import UUID
 from telha_queue.engines.optional import ANY_JOB, reads_finished_jobs
 from telha_queue.errors import JobError
 from telha_queue.facade.background import Background, Inbox, Request
+from telha_queue.facade.throttling import record_limit_key
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
@@ -62,8 +63,9 @@ class Lingering:
     def place(self, job: RunningJob) -> Iterator[bool]:
         """Yield whether a job may linger. If so, its timeouts stop, and afterwards begin again, as on resuming."""
         limits, keys = job.task.limits, (job.share, job.kind)
+        may_linger = _may_risk_crash(job) and not self._must_leave(job) and not self._must_yield_lease(job)
         with self._lock:
-            if has_place := self._has_room(job) and _survives_crash(job) and not self._must_leave(job):
+            if has_place := may_linger and self._has_room(job):
                 self._places.update(keys)
         if not has_place:
             yield False
@@ -80,6 +82,17 @@ class Lingering:
         """Half of the slots remain for other jobs. Requires the lock."""
         limit = job.task.limits.concurrency
         return self._places[job.share] < job.share.total // 2 and (not limit or self._places[job.kind] < limit // 2)
+
+    def _must_yield_lease(self, job: RunningJob) -> bool:
+        """Limits and pauses act on the next lease, which a loop of short waits would otherwise never need."""
+        if job.running_secs() < job.task.limits.linger_secs:
+            return False
+        try:
+            limits, pauses = self._queue._limit_specs(), self._queue.paused()
+        except JobError:
+            return True
+        is_limited = any(limit.running is not None and record_limit_key(limit, job.record) for limit in limits)
+        return is_limited or any(each.scope in (None, job.scope) and each.kind in (None, job.kind) for each in pauses)
 
     def _must_leave(self, job: RunningJob) -> bool:
         is_draining = job.task.limits.is_stopping or not self._slots.jobs_left or self._suspensions
@@ -139,7 +152,7 @@ class Lingering:
         time.sleep(min((time.monotonic() - started_at) * _REST_FACTOR, _WATCH_US / 1_000_000))
 
 
-def _survives_crash(job: RunningJob) -> bool:
-    """A crash uses an attempt of a job that lingers, but not of one that is suspended."""
-    record, max_crashes = job.record, job.queue.config.max_crashes
-    return record.attempts + 1 < job._attempt_limit() and not 0 < max_crashes <= record.crashes + 1
+def _may_risk_crash(job: RunningJob) -> bool:
+    """A crash uses an attempt of a job that lingers, and a second one would make it a suspect, which delays others."""
+    record = job.record
+    return not record.crashes and record.attempts + 1 < job._attempt_limit() and job.queue.config.max_crashes != 1

@@ -131,7 +131,7 @@ def test_operators_see_what_it_waits_for(live_app):
 
 
 @on_directory
-@pytest.mark.parametrize("event", ["timeout", "error", "second wait"])
+@pytest.mark.parametrize("event", ["timeout", "error", "second wait", "reminder"])
 def test_what_a_suspension_would_have_forestalled_changes_no_result(live_app, event):
     interventions = []
 
@@ -146,7 +146,7 @@ def test_what_a_suspension_would_have_forestalled_changes_no_result(live_app, ev
                 if event == "timeout":
                     timeout.reschedule(0)
                 else:
-                    await flow.sleep("nap", 0)
+                    await (flow.step("remind", int) if event == "reminder" else flow.sleep("nap", 0))
 
         try:
             async with asyncio.timeout(None) as timeout:
@@ -156,10 +156,38 @@ def test_what_a_suspension_would_have_forestalled_changes_no_result(live_app, ev
 
     with live_app.worker():
         run = talk.enqueue()
-        wait_until(lambda: interventions and (event == "second wait" or run.record().state is JobState.PENDING))
+        wait_until(lambda: interventions and run.record().state is JobState.PENDING)
         run.signal("go", 7)
         assert run.result(30) == 7
+    assert [step.name for step in run.steps()] == ["go"]
     assert "failed" not in {each.transition for each in run.record().events}
+
+
+@on_directory
+@pytest.mark.parametrize("rule", ["limit", "pause"])
+def test_endless_short_waits_yield_to(live_app, rule):
+    @live_app.workflow("tick", linger_secs=0.5)
+    def tick(flow: Flow) -> None:
+        flow.sleep("nap", 0.1)
+        flow.restart(tick.spec())
+
+    with live_app.worker():
+        wait_until((run := tick.enqueue()).steps)
+        if rule == "pause":
+            live_app.queue.pause(kind="tick")
+            wait_until(lambda: run.record().state is JobState.PENDING)
+        else:
+            live_app.queue.set_limit("one", kinds="tick", running=1)
+            wait_until(tick.enqueue().steps)
+
+
+@on_directory
+def test_one_wait_risks_only_one_crash(live_app):
+    run, queue = waiter(live_app, []).enqueue(), live_app.queue
+    queue.reclaim(queue.lease_next(run.scope, worker_id="killed"))
+    queue.reschedule(run.scope, run.job_id, delay_secs=0)
+    with live_app.worker():
+        assert waiting(run).record().state is JobState.PENDING
 
 
 def test_nothing_lingers_in_a_test(app):

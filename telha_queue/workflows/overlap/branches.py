@@ -228,8 +228,7 @@ class Branches:
         call = await self._enter(name, None)
         try:
             if may_wait and not replay.may_have_stored(name):
-                # After a suspension, this call would come only once the other has ended.
-                if (other := next(iter(self._waiting), None)) and not replay.is_lingering:
+                if other := next(iter(self._waiting), None):
                     replay.halt(InvalidStep(f"{name!r} cannot wait while {other.name!r} does; {ONE_AT_A_TIME}"))
                 self._waiting.add(call)
             await self._let_siblings_call(call)
@@ -275,6 +274,9 @@ class Branches:
 
     async def _enter(self, name: str, digest: str | None) -> FlowCall:
         call, replay = self._new_call(name, digest), self._replay
+        if replay.is_lingering:  # a suspension would have prevented this call, and a replay may not make it
+            replay.may_linger = False
+            await self._until(lambda: not self._writes, call)
         if not self._writes and replay.was_cancelled(call):
             if call.is_branch:  # waiting for the error could deadlock, since the branch may hold a semaphore
                 raise asyncio.CancelledError
@@ -313,8 +315,6 @@ class Branches:
             _after.set(self._replay.unused.after)
 
     def _on_cancelled(self, call: FlowCall) -> None:
-        if self._replay.is_lingering:  # after a suspension, this call would not have been waiting for its turn
-            self._replay.may_linger = False
         if (stretch := self._replay.stretch) is not None and self._is_cut_short():
             stretch.has_cancellation = True
             self._write_later(self._replay.drop, call)
