@@ -118,8 +118,21 @@ class PostponedJobs:
         if not (specs := read_specs(self._queue, key, job)):
             return False
         now_us = self._queue.now_us()
-        with self._removing(key) as tx:
-            enqueue_with(self._queue, tx, key.scope, [_with_time_left(spec, now_us) for spec in specs])
+        specs = [_with_time_left(spec, now_us) for spec in specs]
+        purged = []
+        while True:
+            try:
+                with self._removing(key) as tx:
+                    enqueue_with(self._queue, tx, key.scope, specs)
+                break
+            except JobNotFound as error:  # retention keeps a job only for the dependents that are in the queue
+                remaining = [_without_dependency(spec, error.job_id) for spec in specs]
+                if not isinstance(job, Block) or remaining == specs:
+                    raise
+                specs = remaining
+                purged.append(error.job_id)
+        for job_id in purged:
+            log.warning("job %s: its postponed jobs no longer wait for job %s, which was purged", key.job_id, job_id)
         return True
 
     def _check(self, key: PostponedKey, guard: Guard, without_room: set[Scope]) -> bool:
@@ -155,6 +168,12 @@ class PostponedJobs:
         with self._queue.transaction() as tx:
             delete_rows(tx, key)
             yield tx
+
+
+def _without_dependency(spec: JobSpec, job_id: object) -> JobSpec:
+    if spec.depends_on is None or job_id not in spec.depends_on:
+        return spec
+    return spec._replace(depends_on=[each for each in spec.depends_on if each != job_id] or None)
 
 
 def _with_time_left(spec: JobSpec, now_us: int) -> JobSpec:

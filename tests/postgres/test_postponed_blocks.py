@@ -140,3 +140,14 @@ def test_rejected_block_is_logged_and_removed(app, charge, caplog, cause):
     run_due(app.queue, app.tasks)
     assert (rows(app.queue), app.queue.counts(kinds="mail")[JobState.PENDING]) == ([0, 0], 0)
     assert f"job {handle.job_id}: discarding the 2 postponed jobs" in caplog.text
+
+
+def test_purged_dependency_counts_as_completed(app, charge, caplog):
+    done, waiting = app.task("done")(lambda: None).enqueue(), app.queue.enqueue(app.scope, "waiting")
+    charge(MAIL, JobSpec("audit", depends_on=[done.job_id, MAIL, waiting]))
+    postpone(app)
+    app.queue.purge(app.scope, [done.job_id])
+    run_due(app.queue, app.tasks)
+    _, mail, audit = pending(app)
+    assert set(audit.waits_for) == {mail.job_id, waiting.job_id}
+    assert f"no longer wait for job {done.job_id}" in caplog.text
