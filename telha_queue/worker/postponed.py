@@ -12,6 +12,7 @@ import time
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from functools import partial
+from uuid import UUID
 
 from telha_queue.engines.optional import has_database
 from telha_queue.errors import BacklogFull, JobError, JobNotFound, PermissionDenied, UnsupportedByEngine
@@ -49,6 +50,9 @@ _PAUSE_PER_COST = 10
 """It is also at least this multiple of such a pass's duration, because each postponed guard costs a read."""
 _LONG_PAUSE_SECS = 60.0
 """The bound of that, and the pause after a server of an earlier release has denied the scan."""
+_DEPENDENCY_PURGED = (
+    "job %s: job %s was purged, so the postponed jobs that needed it to complete have expired; retry them if it did"
+)
 _BLOCK_REJECTED = "job %s: discarding the %s postponed jobs of its block of completing(), since one is rejected: %s"
 
 
@@ -126,13 +130,14 @@ class PostponedJobs:
                     enqueue_with(self._queue, tx, key.scope, specs)
                 break
             except JobNotFound as error:  # retention keeps a job only for the dependents that are in the queue
-                remaining = [_without_dependency(spec, error.job_id) for spec in specs]
+                remaining = [_without_dependency(spec, error.job_id, key.job_id) for spec in specs]
                 if not isinstance(job, Block) or remaining == specs:
                     raise
                 specs = remaining
                 purged.append(error.job_id)
         for job_id in purged:
-            log.warning("job %s: its postponed jobs no longer wait for job %s, which was purged", key.job_id, job_id)
+            if job_id != key.job_id:
+                log.warning(_DEPENDENCY_PURGED, key.job_id, job_id)
         return True
 
     def _check(self, key: PostponedKey, guard: Guard, without_room: set[Scope]) -> bool:
@@ -170,10 +175,14 @@ class PostponedJobs:
             yield tx
 
 
-def _without_dependency(spec: JobSpec, job_id: object) -> JobSpec:
-    if spec.depends_on is None or job_id not in spec.depends_on:
+def _without_dependency(spec: JobSpec, purged_id: object, completed_id: UUID) -> JobSpec:
+    """Unless the policy would let the job run however the purged one has ended, make it expire, for an operator."""
+    if spec.depends_on is None or purged_id not in spec.depends_on:
         return spec
-    return spec._replace(depends_on=[each for each in spec.depends_on if each != job_id] or None)
+    spec = spec._replace(depends_on=[each for each in spec.depends_on if each != purged_id] or None)
+    if purged_id == completed_id or spec.dependency_policy == "proceed":
+        return spec
+    return spec._replace(not_before=None, delay_secs=1, expires_at=None, expires_secs=1 / 1_000_000)
 
 
 def _with_time_left(spec: JobSpec, now_us: int) -> JobSpec:

@@ -142,12 +142,19 @@ def test_rejected_block_is_logged_and_removed(app, charge, caplog, cause):
     assert f"job {handle.job_id}: discarding the 2 postponed jobs" in caplog.text
 
 
-def test_purged_dependency_counts_as_completed(app, charge, caplog):
-    done, waiting = app.task("done")(lambda: None).enqueue(), app.queue.enqueue(app.scope, "waiting")
-    charge(MAIL, JobSpec("audit", depends_on=[done.job_id, MAIL, waiting]))
+@pytest.mark.parametrize("policy", ["hold", "cancel", "proceed"])
+def test_purged_dependency_stops_only_the_jobs_that_need_it_to_complete(app, charge, caplog, policy):
+    pay = app.queue.enqueue(app.scope, "pay")
+    ship = JobSpec("ship", depends_on=[pay], dependency_policy=policy, unique=Unique("parcel"))
+    own_id = []
+    handle = charge(MAIL, ship, JobSpec("audit", depends_on=own_id))
+    own_id.append(handle.job_id)
     postpone(app)
-    app.queue.purge(app.scope, [done.job_id])
+    app.queue.cancel(app.scope, pay.job_id)
+    app.queue.purge(app.scope, [pay.job_id, handle.job_id])
     run_due(app.queue, app.tasks)
-    _, mail, audit = pending(app)
-    assert set(audit.waits_for) == {mail.job_id, waiting.job_id}
-    assert f"no longer wait for job {done.job_id}" in caplog.text
+    leased = {job.kind for job in app.queue.lease_many(app.scope, 5, worker_id="w")}
+    app.queue.reap_expired()
+    dead = {job.kind for job in app.queue.list(state=JobState.DEAD)}
+    assert (leased | dead, dead) == ({"mail", "ship", "audit"}, set() if policy == "proceed" else {"ship"})
+    assert f"job {pay.job_id} was purged" in caplog.text
