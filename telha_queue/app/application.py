@@ -261,7 +261,8 @@ class App:
           has interrupted.
         - It is suspended, without using an attempt, when its worker stops, is about to be replaced or waits until it is
           idle, when the wait is cancelled, and when another branch calls the flow.
-        - Under a `running` limit or a pause, a run that has lasted `linger_secs` is suspended at its next wait.
+        - Pauses and limits on `running`, rates and costs act only on a new lease. Under one, a run that has lasted
+          `linger_secs` is therefore suspended at its next wait.
         - Its run time includes the wait, but `timeout_secs` and `progress_secs` begin again after each one.
         - Other asyncio tasks and timers go on meanwhile, so code that depends on them is not deterministic. In
           particular, an `asyncio.timeout` counts the wait, and may then cancel a later step.

@@ -145,7 +145,7 @@ def listed_wait(queue: Any, job: JobRecord, now_us: int) -> str:
     if wait is None:
         return ""
     if wait.is_sleep:
-        return f"sleeps for {duration(max((wait.until or 0) - now_us, 0))}"
+        return f"wakes in {duration(max((wait.until or 0) - now_us, 0))}"
     names = clipped(" or ".join(wait.signals), _PREVIEW_CHARS).encode(errors="backslashreplace").decode()
     timeout = "" if wait.until is None else f", times out in {duration(max(wait.until - now_us, 0))}"
     return f"waits for signal {names}{timeout}" if wait.signals else f"waits for its children{timeout}"

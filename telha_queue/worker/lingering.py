@@ -16,7 +16,7 @@ from uuid import UUID
 from telha_queue.engines.optional import ANY_JOB, reads_finished_jobs
 from telha_queue.errors import JobError
 from telha_queue.facade.background import Background, Inbox, Request
-from telha_queue.facade.throttling import record_limit_key
+from telha_queue.facade.throttling import is_metered, record_limit_key
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
@@ -91,7 +91,8 @@ class Lingering:
             limits, pauses = self._queue._limit_specs(), self._queue.paused()
         except JobError:
             return True
-        is_limited = any(limit.running is not None and record_limit_key(limit, job.record) for limit in limits)
+        on_leases = [limit for limit in limits if limit.running is not None or is_metered(limit)]
+        is_limited = any(record_limit_key(limit, job.record) for limit in on_leases)
         return is_limited or any(each.scope in (None, job.scope) and each.kind in (None, job.kind) for each in pauses)
 
     def _must_leave(self, job: RunningJob) -> bool:

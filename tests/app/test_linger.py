@@ -126,7 +126,7 @@ def test_operators_see_what_it_waits_for(live_app):
         assert [job.state for job in jobs] == [JobState.LEASED, JobState.LEASED, JobState.PENDING]
         assert [read_status(queue, job).activity[:12] for job in jobs] == ["waits for si", *["sleeps until"] * 2]
         notes = [listed_wait(queue, job, queue.now_us()) for job in jobs]
-        assert (notes[0], notes[1][:10], notes[2]) == ("waits for signal go", "sleeps for", "")
+        assert (notes[0], notes[1][:8], notes[2]) == ("waits for signal go", "wakes in", "")
         assert [job.job_id for job in queue.search(JobFilter(signal="go")).jobs] == [jobs[0].job_id]
 
 
@@ -164,7 +164,7 @@ def test_what_a_suspension_would_have_forestalled_changes_no_result(live_app, ev
 
 
 @on_directory
-@pytest.mark.parametrize("rule", ["limit", "pause"])
+@pytest.mark.parametrize("rule", ["running", "rate", "pause"])
 def test_endless_short_waits_yield_to(live_app, rule):
     @live_app.workflow("tick", linger_secs=0.5)
     def tick(flow: Flow) -> None:
@@ -175,6 +175,9 @@ def test_endless_short_waits_yield_to(live_app, rule):
         wait_until((run := tick.enqueue()).steps)
         if rule == "pause":
             live_app.queue.pause(kind="tick")
+            wait_until(lambda: run.record().state is JobState.PENDING)
+        elif rule == "rate":
+            live_app.queue.set_limit("slow", kinds="tick", rate=(1, 600))
             wait_until(lambda: run.record().state is JobState.PENDING)
         else:
             live_app.queue.set_limit("one", kinds="tick", running=1)

@@ -315,6 +315,8 @@ class Branches:
             _after.set(self._replay.unused.after)
 
     def _on_cancelled(self, call: FlowCall) -> None:
+        if self._replay.is_lingering:  # it arrived just before, and a suspension would have forestalled its timeout
+            self._replay.may_linger = False
         if (stretch := self._replay.stretch) is not None and self._is_cut_short():
             stretch.has_cancellation = True
             self._write_later(self._replay.drop, call)
