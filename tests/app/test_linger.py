@@ -193,6 +193,24 @@ def test_one_wait_risks_only_one_crash(live_app):
         assert waiting(run).record().state is JobState.PENDING
 
 
+@on_directory
+def test_step_that_is_cancelled_behind_a_lingering_wait_suspends_the_workflow(live_app):
+    @live_app.workflow(linger_secs=600)
+    async def talk(flow: AsyncFlow) -> None:
+        async def cancel_a_step():
+            step = asyncio.create_task(flow.step("late", int))
+            await asyncio.to_thread(wait_until, lambda: flow._replay.is_lingering or step.done())
+            step.cancel()
+
+        branch = asyncio.create_task(cancel_a_step())
+        await flow.wait("go")
+        await branch
+
+    with live_app.worker():
+        run = waiting(talk.enqueue())
+        wait_until(lambda: run.record().state is JobState.PENDING)
+
+
 def test_nothing_lingers_in_a_test(app):
     talk = waiter(app, runs := [])
     with app.testing() as queue:

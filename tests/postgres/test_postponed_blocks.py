@@ -155,6 +155,6 @@ def test_purged_dependency_stops_only_the_jobs_that_need_it_to_complete(app, cha
     run_due(app.queue, app.tasks)
     leased = {job.kind for job in app.queue.lease_many(app.scope, 5, worker_id="w")}
     app.queue.reap_expired()
-    dead = {job.kind for job in app.queue.list(state=JobState.DEAD)}
+    dead = {job.kind for job in app.queue.list(state=JobState.DEAD) if job.dead_reason == "expired"}
     assert (leased | dead, dead) == ({"mail", "ship", "audit"}, set() if policy == "proceed" else {"ship"})
     assert f"job {pay.job_id} was purged" in caplog.text
