@@ -14,7 +14,7 @@ from telha_queue.engines.postgres import reaping
 from telha_queue.errors import JobNotFound, PermissionDenied
 from telha_queue.render.workflows import listed_wait
 from telha_queue.testing import run_due
-from telha_queue.worker import JSON, Permanent, task
+from telha_queue.worker import JSON, Job, Permanent, task
 from telha_queue.workflows import CONTROL_TASKS, ChildFailed, TaskSpec, child_of, parent_id, retry_from
 from telha_queue.workflows.gather import Gather
 from telha_queue.workflows.replay import Replay
@@ -412,14 +412,15 @@ def test_retried_gather_does_not_inherit_the_results_of_a_removed_one(queue, cal
 def test_calls_do_not_grow_with_the_children(queue, echo, monkeypatch, count):
     made = Counter()
 
-    def counted(method):
-        return lambda *args, **kwargs: made.update([method.__name__]) or method(*args, **kwargs)
+    def counted(method, label=None):
+        return lambda *args, **kwargs: made.update([label or method.__name__]) or method(*args, **kwargs)
 
     names = [*map(str, range(count))]
     run = Run(queue, gathers(echo, names), echo)
     for name in "get_by_idempotency_key", "get_by_idempotency_keys":
         monkeypatch.setattr(queue, name, counted(getattr(queue, name)))
     monkeypatch.setattr(Replay, "writing", counted(Replay.writing))
+    monkeypatch.setattr(Job, "_write_rows", counted(Job._write_rows, "writing"))
     monkeypatch.setattr(Replay, "releasing", counted(Replay.releasing))
     assert run.result() == names
     assert made == {"releasing": 1, "get_by_idempotency_keys": 2, "writing": 1}
