@@ -162,6 +162,14 @@ def _waits_for(queue: Queue, job: JobRecord) -> list[UUID]:
     return _blockers(queue, job.scope, job.waits_for, job.dependency_policy)  # a dead job's list is not kept up to date
 
 
+def _is_purged(queue: Queue, scope: Scope, job_id: UUID) -> bool:
+    try:
+        queue.get(scope, job_id)
+    except JobNotFound:
+        return True
+    return False
+
+
 def _blockers(queue: Queue, scope: Scope, dependencies: Iterable[UUID], policy: str | None) -> list[UUID]:
     released = FINISHED_STATES if policy == "proceed" else (JobState.COMPLETED,)
     blockers = []
@@ -247,17 +255,20 @@ class _Exporter:
                 self.failed += 1
                 bar.print_errors([f"the postponed jobs that follow job {key.job_id} were not exported: {error}"])
             else:
-                self._write_specs(self._queue.known_scope(key.scope), jobs, bar)
+                self._write_specs(self._queue.known_scope(key.scope), jobs, key.job_id, bar)
         if self._stream is not None:
             self._stream.flush()
 
-    def _write_specs(self, scope: Scope, jobs: dict[UUID, JobSpec], bar: ProgressBar) -> None:
+    def _write_specs(self, scope: Scope, jobs: dict[UUID, JobSpec], completed_id: UUID, bar: ProgressBar) -> None:
         from telha_queue.cli.job_lines import format_spec_line  # slow to import
 
         for job_id, spec in jobs.items():
             dependencies = [each for each in spec.depends_on or () if isinstance(each, UUID)]
             waits_for = [each for each in dependencies if each in jobs]
             waits_for += _blockers(self._queue, scope, dependencies, spec.dependency_policy)
+            if spec.dependency_policy != "proceed":  # a purged one may have died, so the import must report it
+                others = [each for each in dependencies if each not in waits_for and each != completed_id]
+                waits_for += [each for each in others if _is_purged(self._queue, scope, each)]
             if self._stream is not None:
                 self._stream.write(format_spec_line(scope, spec, job_id, waits_for))
             self._count(JobState.PENDING, len(spec.payload), waits_for, bar)

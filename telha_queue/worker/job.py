@@ -280,8 +280,9 @@ class Job(JobBase):
           repeats the rows. `tx.jobs` is not available, and a rejected operation of `tx` makes the job dead.
         - If a full backlog refuses a job of that `tx`, the completion stores all of its new jobs outside the backlog.
           Those of each scope are enqueued in one write once they all fit, by any worker of that scope that is
-          connected to PostgreSQL or has `on_dead`. A conflict of keys then discards them, and is logged. One that
-          needs another job to complete expires if that has been purged. Each gets an idempotency key if it has none.
+          connected to PostgreSQL or has `on_dead`. A conflict of keys then discards them, and is logged. A job whose
+          dependency has been purged expires, without its unique key, unless its policy is "proceed" or the dependency
+          is this job. Each job gets an idempotency key if it has none.
         - If a later transaction of the block has failed and a pooler has no free connection, the end of the block
           raises the driver's error. The worker still completes the job if the first one has committed.
         - If it rolls back inside the block, the end of the block raises InvalidArgument.
@@ -348,7 +349,7 @@ class Job(JobBase):
     @property
     def _unclosed_output(self) -> JobOutput | None:
         """The handler's writer, also while middleware runs after it and may still end the job."""
-        return self._output or (None if self._completion is None else self._completion.output)
+        return self._output or (None if self._completion is None else cast("JobOutput | None", self._completion.output))
 
     def _require_no_external_commit(self, call: str) -> None:
         if self._ending in (Ending.WRITTEN, Ending.DEFERRED):

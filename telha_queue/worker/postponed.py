@@ -51,7 +51,7 @@ _PAUSE_PER_COST = 10
 _LONG_PAUSE_SECS = 60.0
 """The bound of that, and the pause after a server of an earlier release has denied the scan."""
 _DEPENDENCY_PURGED = (
-    "job %s: job %s was purged, so the postponed jobs that needed it to complete have expired; retry them if it did"
+    "job %s: job %s was purged, so any postponed jobs that needed it to complete have expired; retry them if it did"
 )
 _BLOCK_REJECTED = "job %s: discarding the %s postponed jobs of its block of completing(), since one is rejected: %s"
 
@@ -175,14 +175,15 @@ class PostponedJobs:
             yield tx
 
 
-def _without_dependency(spec: JobSpec, purged_id: object, completed_id: UUID) -> JobSpec:
+def _without_dependency(spec: JobSpec, purged_id: UUID, completed_id: UUID) -> JobSpec:
     """Unless the policy would let the job run however the purged one has ended, make it expire, for an operator."""
     if spec.depends_on is None or purged_id not in spec.depends_on:
         return spec
     spec = spec._replace(depends_on=[each for each in spec.depends_on if each != purged_id] or None)
     if purged_id == completed_id or spec.dependency_policy == "proceed":
         return spec
-    return spec._replace(not_before=None, delay_secs=1, expires_at=None, expires_secs=1 / 1_000_000)
+    # Its unique key could cancel or block a job that is able to run.
+    return spec._replace(unique=None, not_before=None, delay_secs=1, expires_at=None, expires_secs=1 / 1_000_000)
 
 
 def _with_time_left(spec: JobSpec, now_us: int) -> JobSpec:

@@ -142,19 +142,27 @@ def test_rejected_block_is_logged_and_removed(app, charge, caplog, cause):
     assert f"job {handle.job_id}: discarding the 2 postponed jobs" in caplog.text
 
 
-@pytest.mark.parametrize("policy", ["hold", "cancel", "proceed"])
-def test_purged_dependency_stops_only_the_jobs_that_need_it_to_complete(app, charge, caplog, policy):
+@pytest.mark.parametrize(
+    ("policy", "unique"),
+    [("hold", Unique.debounce("parcel", 9)), ("cancel", Unique("parcel", on_conflict="replace")), ("proceed", None)],
+)
+def test_purged_dependency_stops_only_the_jobs_that_need_it_to_complete(
+    app, postgres_url, charge, caplog, policy, unique
+):
     pay = app.queue.enqueue(app.scope, "pay")
-    ship = JobSpec("ship", depends_on=[pay], dependency_policy=policy, unique=Unique("parcel"))
+    ship = JobSpec("ship", depends_on=[pay], dependency_policy=policy, unique=unique)
     own_id = []
     handle = charge(MAIL, ship, JobSpec("audit", depends_on=own_id))
     own_id.append(handle.job_id)
     postpone(app)
     app.queue.cancel(app.scope, pay.job_id)
     app.queue.purge(app.scope, [pay.job_id, handle.job_id])
+    app.queue.enqueue(app.scope, "holder", unique=Unique("parcel"))
+    exported = run_jobs_command("export", "--server", postgres_url, "--state", "pending").stdout
+    assert (str(pay.job_id) in exported) == (policy != "proceed")
     run_due(app.queue, app.tasks)
     leased = {job.kind for job in app.queue.lease_many(app.scope, 5, worker_id="w")}
     app.queue.reap_expired()
     dead = {job.kind for job in app.queue.list(state=JobState.DEAD) if job.dead_reason == "expired"}
-    assert (leased | dead, dead) == ({"mail", "ship", "audit"}, set() if policy == "proceed" else {"ship"})
+    assert (leased | dead, dead) == ({"mail", "ship", "audit", "holder"}, set() if policy == "proceed" else {"ship"})
     assert f"job {pay.job_id} was purged" in caplog.text
