@@ -11,6 +11,7 @@ from telha_queue.errors import ConfigError
 from telha_queue.render.workflows import listed_wait
 from telha_queue.search import JobFilter
 from telha_queue.worker import Worker
+from telha_queue.worker.lingering import Lingering
 from telha_queue.workflows.status import read_status
 from tests.polling import wait_until
 
@@ -55,19 +56,20 @@ def test_signal_from_another_worker_causes_no_replay(live_app, is_async):
 
 
 @on_directory
+@pytest.mark.matrix
 def test_waits_do_not_count_toward_the_timeout_which_then_begins_again(live_app):
     seen = []
 
-    @live_app.workflow(linger_secs=timedelta(minutes=1), timeout_secs=1, retries_timeout=False)
+    @live_app.workflow(linger_secs=timedelta(minutes=1), timeout_secs=3, retries_timeout=False)
     def talk(flow: Flow) -> None:
-        flow.sleep("nap", 1.2)
+        flow.sleep("nap", 3.2)
         seen.append(flow.wait("never", timeout_secs=0.01))
         flow.job.lost.wait(30)
 
     with live_app.worker():
         run = talk.enqueue()
         job = live_app.queue.wait(run.scope, run.job_id, 30)
-    assert (seen, job.lease_generation, "ran longer than 1 s" in job.last_error) == ([None], 1, True)
+    assert (seen, job.lease_generation, "ran longer than 3 s" in job.last_error) == ([None], 1, True)
 
 
 @on_directory
@@ -194,12 +196,19 @@ def test_one_wait_risks_only_one_crash(live_app):
 
 
 @on_directory
-def test_step_that_is_cancelled_behind_a_lingering_wait_suspends_the_workflow(live_app):
+def test_step_that_is_cancelled_behind_a_lingering_wait_suspends_the_workflow(live_app, monkeypatch):
+    def after_both_calls(lingering, job):
+        wait_until(lambda: len(job._workflow.calls) == 2)
+        return place(lingering, job)
+
+    place = Lingering.place
+    monkeypatch.setattr(Lingering, "place", after_both_calls)
+
     @live_app.workflow(linger_secs=600)
     async def talk(flow: AsyncFlow) -> None:
         async def cancel_a_step():
             step = asyncio.create_task(flow.step("late", int))
-            await asyncio.to_thread(wait_until, lambda: flow._replay.is_lingering or step.done())
+            await asyncio.to_thread(wait_until, lambda: flow._replay.is_lingering)
             step.cancel()
 
         branch = asyncio.create_task(cancel_a_step())
