@@ -30,7 +30,7 @@ from telha_queue.workflows.replay import InvalidStep, Replay
 from telha_queue.workflows.restarts import restart
 from telha_queue.workflows.starts import start
 from telha_queue.workflows.steps import Step
-from telha_queue.workflows.values import format_of_call
+from telha_queue.workflows.values import format_of_call, known_formats
 
 if TYPE_CHECKING:
     from telha_queue.worker.codecs.typed_format import TypedFormat
@@ -139,7 +139,7 @@ class Flow(_BaseFlow):
           class, the workflow stops with StepMismatch until the old name works again.
         """
         replay, digest = self._replay, call_digest(function, args, kwargs)
-        value_format = self._format(name, function, args, kwargs)
+        value_format = known_formats.get(id(function)) or self._format(name, function, args, kwargs)
         if (step := replay.take("step", name, digest)) is None:
             step = replay.begin("step", name, digest, (function, args, kwargs))
         if step.ended_at is None:
@@ -363,7 +363,7 @@ class AsyncFlow(_BaseFlow):
     async def step(self, name: str, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
         """See `Flow.step`. A function that is not declared with `async def` runs in a thread."""
         branches, digest = self._branches, call_digest(function, args, kwargs)
-        value_format = self._format(name, function, args, kwargs)
+        value_format = known_formats.get(id(function)) or self._format(name, function, args, kwargs)
         if (step := branches.take("step", name, digest) or await branches.stored("step", name, digest)) is None:
             self._before_new()
             run, end = partial(_call, function, args, kwargs), partial(self._end_step, value_format)

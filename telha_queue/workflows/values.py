@@ -7,7 +7,7 @@ from contextlib import suppress
 from functools import cache, lru_cache, partial
 from types import FunctionType, MethodType
 from typing import TYPE_CHECKING, Any, TypeVar, cast, get_args, get_origin
-from weakref import WeakKeyDictionary
+from weakref import finalize
 
 from telha_queue._internal.extras import import_extra
 from telha_queue.errors import ConfigError, short_repr
@@ -18,7 +18,8 @@ from telha_queue.workflows.doubles import DoubleFormat, mock_of
 if TYPE_CHECKING:
     from telha_queue.worker.codecs.typed_format import TypedFormat
 
-_formats_by_function: WeakKeyDictionary[object, TypedFormat] = WeakKeyDictionary()
+known_formats: dict[int, TypedFormat] = {}
+"""By the id of a live function whose format is the same in every call. A weak dictionary would slow each replay."""
 _formats_by_code: dict[object, tuple[object, TypedFormat]] = {}
 """With the annotation of each. A function that a workflow defines is a new object in each run, with the same code."""
 
@@ -29,7 +30,7 @@ def format_of_call(function: Callable[..., Any], args: tuple[Any, ...], kwargs: 
     if type(plain) is FunctionType:
         if plain.__name__ == "<lambda>":
             return format_of(Any)
-        if (known := _formats_by_function.get(plain)) is not None:
+        if (known := known_formats.get(id(plain))) is not None:
             return known
     if (mock := mock_of(function)) is not None:
         return cast("TypedFormat", DoubleFormat(mock))
@@ -45,7 +46,8 @@ def format_of_call(function: Callable[..., Any], args: tuple[Any, ...], kwargs: 
     if (format_of(bound) if isinstance(bound, type) else found).is_never_storable:
         raise ConfigError(f"JSON cannot restore a {short_repr(found.annotation)}; annotate a concrete type of data")
     if type(plain) is FunctionType and not variables:
-        _formats_by_function[plain] = found
+        finalize(plain, known_formats.pop, id(plain), None).atexit = False
+        known_formats[id(plain)] = found
     return found
 
 

@@ -165,7 +165,11 @@ class TypedFormat:
     def decode_accepted(self, encoded: bytes) -> Any:
         """Like `decode_stored`, but also waive the checks that the value once passed, such as for a future date."""
         try:
-            return self.decode_stored(encoded)
+            return self.decode(encoded)
+        except ValidationError:
+            pass
+        try:
+            return self._decode_known_fields(encoded)
         except ValidationError:
             with suppress(Exception):  # validators are user code, and the first error says more
                 return _agreed_value(self._unchecked_decoders, encoded)
