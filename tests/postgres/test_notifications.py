@@ -87,3 +87,12 @@ def test_polling_for_a_new_job_makes_workers_notify_faster(postgres_url, monkeyp
             producer._engine.finished_among([job.key])
             assert_woken(worker, lambda: producer.enqueue(SCOPE, "k"))
             assert (pace.interval_secs(time.monotonic()) < notifications._NOTIFY_INTERVAL_SECS) == is_new
+
+
+def test_signal_makes_workers_notify_faster(postgres_url, monkeypatch):
+    monkeypatch.setattr(notifications, "_RECENT_SECS", 60)
+    with connect(postgres_url) as worker, connect(postgres_url) as producer:
+        assert_woken(worker)
+        pace = worker._engine.database.notifications._pace
+        assert_woken(worker, lambda: producer.enqueue(SCOPE, "telha.signal"))
+        assert pace.interval_secs(time.monotonic()) < notifications._NOTIFY_INTERVAL_SECS

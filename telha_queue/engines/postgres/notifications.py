@@ -24,6 +24,7 @@ import psycopg
 from telha_queue._internal.green import wait_for_socket
 from telha_queue._internal.locks import new_event
 from telha_queue._internal.platform import IS_WINDOWS
+from telha_queue.config import SIGNAL_KIND
 from telha_queue.engines.postgres.address import Address
 from telha_queue.engines.postgres.dispatch import MARKS, MAX_OFFERS, OFFER, Dispatch, Offer
 from telha_queue.engines.postgres.pool import Pool
@@ -99,7 +100,7 @@ class Pace:
 
     def __init__(self) -> None:
         self.waited_at = -math.inf
-        """When this process last waited for a result."""
+        """When this process last waited for a result, or sent a signal."""
         self._other_waited_at = -math.inf
         self._senders: dict[str, float] = {}
         """When each recent sender was last heard, oldest first."""
@@ -159,6 +160,8 @@ class Notifications:
 
     def offer(self, jobs: Sequence[JobRecord]) -> None:
         """Like `publish(READY)`, if new, ready jobs are the only cause."""
+        if len(jobs) == 1 and jobs[0].kind == SIGNAL_KIND:  # two more notifications follow before its workflow answers
+            self._pace.waited_at = time.monotonic()
         if len(self._unsent) + len(jobs) > MAX_OFFERS:
             self.publish(READY)
             return
