@@ -144,7 +144,7 @@ def test_rejected_block_is_logged_and_removed(app, charge, caplog, cause):
 
 @pytest.mark.parametrize(
     ("policy", "unique"),
-    [("hold", Unique.debounce("parcel", 9)), ("cancel", Unique("parcel", on_conflict="replace")), ("proceed", None)],
+    [("hold", Unique.debounce("label", 9)), ("cancel", Unique("parcel", on_conflict="replace")), ("proceed", None)],
 )
 def test_purged_dependency_stops_only_the_jobs_that_need_it_to_complete(
     app, postgres_url, charge, caplog, policy, unique
@@ -159,7 +159,7 @@ def test_purged_dependency_stops_only_the_jobs_that_need_it_to_complete(
     app.queue.purge(app.scope, [pay.job_id, handle.job_id])
     app.queue.enqueue(app.scope, "holder", unique=Unique("parcel"))
     exported = run_jobs_command("export", "--server", postgres_url, "--state", "pending").stdout
-    assert (str(pay.job_id) in exported) == (policy != "proceed")
+    assert (f'"waits_for": ["{pay.job_id}"]' in exported) == (policy != "proceed")
     run_due(app.queue, app.tasks)
     leased = {job.kind for job in app.queue.lease_many(app.scope, 5, worker_id="w")}
     app.queue.reap_expired()
