@@ -88,7 +88,7 @@ def _import_module(module_name: str) -> ModuleType:
 
 def _import_error(module_name: str, error: Exception) -> CommandError:
     """Describe an import failure by its outermost and innermost source locations."""
-    _, *frames = extract_tb(error.__traceback__)
+    frames = extract_tb(error.__traceback__)[2:]  # after the caller and `import_eagerly`
     locations = [f"{frame.filename}:{frame.lineno}" for frame in frames if "importlib" not in frame.filename]
     suffix = "".join(f", at {location}" for location in dict.fromkeys([*locations[:1], *locations[-1:]]))
     return CommandError(f"importing module {module_name} failed: {type(error).__name__}: {error}{suffix}")
