@@ -25,7 +25,8 @@ namespace telha {
 class ManifestEntry {
  public:
   // Gives each placeholder the type of the range tombstone that it stands for. Both types sort before the row with the
-  // same key and sequence number, so the file's bounds include the same rows. Returns whether there was any.
+  // same key and sequence number, so the file's bounds include the same rows. That would not hold for blob indexes or
+  // wide columns, which the store never writes. Returns whether there was any placeholder.
   static bool replace_placeholders(std::string* bytes) noexcept {
     ManifestEntry entry(*bytes);
     while (entry.read_field()) continue;

@@ -80,9 +80,9 @@ inline rocksdb::Status sst_files(const std::string& directory) noexcept {
 inline rocksdb::Status column_families(const rocksdb::DBOptions& options, const std::string& directory) noexcept {
   std::vector<std::string> names;
   rocksdb::Status status = rocksdb::DB::ListColumnFamilies(options, directory, &names);
-  // RocksDB decodes an entry only after verifying its checksum, so this error does not come from damage.
+  // RocksDB decodes an entry only after verifying its checksum, so damage seldom causes this error.
   if (status.IsCorruption() && status.ToString().starts_with("Corruption: VersionEdit")) {
-    return newer_rocksdb("the MANIFEST has an entry of an unknown format");
+    return newer_rocksdb("the MANIFEST has an entry that is damaged or of an unknown format");
   }
   for (const std::string& name : names) {
     if (std::find(kColumnFamilyNames.begin(), kColumnFamilyNames.end(), name) == kColumnFamilyNames.end()) {
