@@ -7,7 +7,7 @@ from contextlib import suppress
 from functools import cache, lru_cache, partial
 from types import FunctionType, MethodType
 from typing import TYPE_CHECKING, Any, TypeVar, cast, get_args, get_origin
-from weakref import finalize
+from weakref import ref
 
 from telha_queue._internal.extras import import_extra
 from telha_queue.errors import ConfigError, short_repr
@@ -20,6 +20,8 @@ if TYPE_CHECKING:
 
 known_formats: dict[int, TypedFormat] = {}
 """By the id of a live function whose format is the same in every call. A weak dictionary would slow each replay."""
+_references: dict[int, ref[FunctionType]] = {}
+"""Their callbacks remove an id before it can be reused. `weakref.finalize` stops calling back during exit."""
 _formats_by_code: dict[object, tuple[object, TypedFormat]] = {}
 """With the annotation of each. A function that a workflow defines is a new object in each run, with the same code."""
 
@@ -46,9 +48,20 @@ def format_of_call(function: Callable[..., Any], args: tuple[Any, ...], kwargs: 
     if (format_of(bound) if isinstance(bound, type) else found).is_never_storable:
         raise ConfigError(f"JSON cannot restore a {short_repr(found.annotation)}; annotate a concrete type of data")
     if type(plain) is FunctionType and not variables:
-        finalize(plain, known_formats.pop, id(plain), None).atexit = False
-        known_formats[id(plain)] = found
+        _remember(plain, found)
     return found
+
+
+def _remember(function: FunctionType, found: TypedFormat) -> None:
+    key = id(function)
+    formats, references = known_formats, _references  # a function can outlive this module's globals
+
+    def forget(_: object) -> None:
+        formats.pop(key, None)
+        references.pop(key, None)
+
+    references[key] = ref(function, forget)
+    formats[key] = found
 
 
 def _format_of_return(function: Callable[..., Any]) -> TypedFormat:

@@ -1,5 +1,7 @@
 """Steps: replay, values, failures, deploys and an operator's retry."""
 
+import subprocess
+import sys
 import threading
 from contextlib import suppress
 from dataclasses import dataclass
@@ -378,3 +380,20 @@ def test_async_workflow_keeps_blocking_calls_off_the_loop(queue, clock):
         clock.advance(10)
     run.signal("go", 7)
     assert (run.result(), calls) == (["a", "b", 7, []], ["a", "b", "b"])
+
+
+FORMATS_AT_EXIT = """
+import atexit
+
+def format_of_local(annotation):
+    def step() -> annotation: ...
+    return format_of_call(step, (), {}).annotation.__name__
+
+atexit.register(lambda: print(*map(format_of_local, (int, float, str))))  # runs after weakref's own handler
+from telha_queue.workflows.values import format_of_call
+format_of_local(int)
+"""
+
+
+def test_step_function_that_reuses_an_address_during_exit_has_its_own_format():
+    assert subprocess.check_output([sys.executable, "-c", FORMATS_AT_EXIT], text=True) == "int float str\n"

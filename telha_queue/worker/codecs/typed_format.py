@@ -165,7 +165,7 @@ class TypedFormat:
     def decode_accepted(self, encoded: bytes) -> Any:
         """Like `decode_stored`, but also waive the checks that the value once passed, such as for a future date."""
         try:
-            return self.decode(encoded)
+            return self.decode(encoded)  # not through `decode_stored`, to spare each replayed step a call
         except ValidationError:
             pass
         try:
