@@ -39,6 +39,10 @@ if TYPE_CHECKING:
     from telha_queue.scope import Scope
 
 _LOOKUP_PARAMS = ("id_prefix", "idempotency_key")
+_DEPENDENCY_PURGED = (
+    "warning: an import will reject job {job_id} and its dependents, because its dependency {purged_id} was purged; "
+    'to run it regardless, remove that id from its "waits_for"'
+)
 _OMITS_POSTPONED = (
     "warning: the export omits the jobs that wait for room in a backlog; to include them, select jobs only by --scope "
     "and --state"
@@ -266,9 +270,11 @@ class _Exporter:
             dependencies = [each for each in spec.depends_on or () if isinstance(each, UUID)]
             waits_for = [each for each in dependencies if each in jobs]
             waits_for += _blockers(self._queue, scope, dependencies, spec.dependency_policy)
-            if spec.dependency_policy != "proceed":  # a purged one may have died, so the import must report it
+            if spec.dependency_policy != "proceed":  # a purged dependency may have died, so the job must not run
                 others = [each for each in dependencies if each not in waits_for and each != completed_id]
-                waits_for += [each for each in others if _is_purged(self._queue, scope, each)]
+                if purged := [each for each in others if _is_purged(self._queue, scope, each)]:
+                    waits_for += purged
+                    bar.print_errors([_DEPENDENCY_PURGED.format(job_id=job_id, purged_id=purged[0])])
             if self._stream is not None:
                 self._stream.write(format_spec_line(scope, spec, job_id, waits_for))
             self._count(JobState.PENDING, len(spec.payload), waits_for, bar)

@@ -280,9 +280,9 @@ class Job(JobBase):
           repeats the rows. `tx.jobs` is not available, and a rejected operation of `tx` makes the job dead.
         - If a full backlog refuses a job of that `tx`, the completion stores all of its new jobs outside the backlog.
           Those of each scope are enqueued in one write once they all fit, by any worker of that scope that is
-          connected to PostgreSQL or has `on_dead`. A conflict of keys then discards them, and is logged. A job whose
-          dependency has been purged expires, without its unique key, unless its policy is "proceed" or the dependency
-          is this job. Each job gets an idempotency key if it has none.
+          connected to PostgreSQL or has `on_dead`. Keys apply only then; a conflict discards the jobs, and is logged.
+          A job whose dependency has been purged expires, unless its policy is "proceed" or the dependency is this job.
+          An expired job loses its unique key. Each job gets an idempotency key if it has none.
         - If a later transaction of the block has failed and a pooler has no free connection, the end of the block
           raises the driver's error. The worker still completes the job if the first one has committed.
         - If it rolls back inside the block, the end of the block raises InvalidArgument.

@@ -51,7 +51,8 @@ _PAUSE_PER_COST = 10
 _LONG_PAUSE_SECS = 60.0
 """The bound of that, and the pause after a server of an earlier release has denied the scan."""
 _DEPENDENCY_PURGED = (
-    "job %s: job %s was purged, so any postponed jobs that needed it to complete have expired; retry them if it did"
+    "job %s: job %s was purged, so any postponed jobs that needed it to complete have expired and lost their "
+    "unique keys; retry them if it had completed"
 )
 _BLOCK_REJECTED = "job %s: discarding the %s postponed jobs of its block of completing(), since one is rejected: %s"
 
@@ -182,12 +183,18 @@ def _without_dependency(spec: JobSpec, purged_id: UUID, completed_id: UUID) -> J
     spec = spec._replace(depends_on=[each for each in spec.depends_on if each != purged_id] or None)
     if purged_id == completed_id or spec.dependency_policy == "proceed":
         return spec
-    # Its unique key could cancel or block a job that is able to run.
-    return spec._replace(unique=None, not_before=None, delay_secs=1, expires_at=None, expires_secs=1 / 1_000_000)
+    return _expired(spec)
 
 
 def _with_time_left(spec: JobSpec, now_us: int) -> JobSpec:
     """Make a job that has expired meanwhile expire in the queue, which would otherwise reject its whole block."""
     if spec.expires_at is None:
         return spec
-    return spec._replace(expires_at=None, expires_secs=max(spec.expires_at - now_us, 1) / 1_000_000)
+    if spec.expires_at <= now_us:
+        return _expired(spec)
+    return spec._replace(expires_at=None, expires_secs=(spec.expires_at - now_us) / 1_000_000)
+
+
+def _expired(spec: JobSpec) -> JobSpec:
+    """Make a job expire before it can start. It loses its unique key, which could cancel or change a healthy job."""
+    return spec._replace(unique=None, not_before=None, delay_secs=1, expires_at=None, expires_secs=1 / 1_000_000)

@@ -118,13 +118,15 @@ def test_block_without_room_holds_up_no_other_scope_or_smaller_block(app, charge
     assert "other" in [scope.name for scope in app.queue.scopes()]
 
 
-def test_job_that_has_expired_meanwhile_dies_alone(app, charge):
-    charge(MAIL, JobSpec("offer", expires_secs=0.000_001))
+@pytest.mark.parametrize("unique", [None, Unique("sale", on_conflict="replace"), Unique.debounce("sale", 9)])
+def test_job_that_has_expired_meanwhile_dies_alone(app, charge, unique):
+    charge(MAIL, JobSpec("offer", b"old", expires_secs=0.000_001, unique=unique))
     postpone(app)
+    app.queue.enqueue(app.scope, "offer", b"new", unique=Unique("sale"))
     run_due(app.queue, app.tasks)
     app.queue.reap_expired()
-    assert [job.kind for job in pending(app)] == ["mail"]
-    assert [job.dead_reason for job in app.queue.list(kinds="offer")] == ["expired"]
+    assert {job.kind: job.payload for job in pending(app)} == {"mail": MAIL.payload, "offer": b"new"}
+    assert [job.dead_reason for job in app.queue.list(kinds="offer", state=JobState.DEAD)] == ["expired"]
 
 
 @pytest.mark.parametrize("cause", ["conflict", "malformed"])
@@ -158,8 +160,9 @@ def test_purged_dependency_stops_only_the_jobs_that_need_it_to_complete(
     app.queue.cancel(app.scope, pay.job_id)
     app.queue.purge(app.scope, [pay.job_id, handle.job_id])
     app.queue.enqueue(app.scope, "holder", unique=Unique("parcel"))
-    exported = run_jobs_command("export", "--server", postgres_url, "--state", "pending").stdout
-    assert (f'"waits_for": ["{pay.job_id}"]' in exported) == (policy != "proceed")
+    exported = run_jobs_command("export", "--server", postgres_url, "--state", "pending")
+    assert (f'"waits_for": ["{pay.job_id}"]' in exported.stdout) == (policy != "proceed")
+    assert (f"{pay.job_id} was purged" in exported.stderr) == (policy != "proceed")
     run_due(app.queue, app.tasks)
     leased = {job.kind for job in app.queue.lease_many(app.scope, 5, worker_id="w")}
     app.queue.reap_expired()
