@@ -89,9 +89,12 @@ def test_polling_for_a_new_job_makes_workers_notify_faster(postgres_url, monkeyp
             assert (pace.interval_secs(time.monotonic()) < notifications._NOTIFY_INTERVAL_SECS) == is_new
 
 
-def test_signal_makes_workers_notify_faster(postgres_url, monkeypatch):
+@pytest.mark.parametrize("has_limit", [False, True])
+def test_signal_makes_workers_notify_faster(postgres_url, monkeypatch, has_limit):
     monkeypatch.setattr(notifications, "_RECENT_SECS", 60)
     with connect(postgres_url) as worker, connect(postgres_url) as producer:
+        if has_limit:
+            worker.set_limit("mail", kinds="mail", running=5)
         assert_woken(worker)
         pace = worker._engine.database.notifications._pace
         assert_woken(worker, lambda: producer.enqueue(SCOPE, "telha.signal"))

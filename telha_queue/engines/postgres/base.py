@@ -16,7 +16,7 @@ from typing import Any, ClassVar, TypeVar
 from uuid import UUID
 
 from telha_queue._internal.clock import MAX_TIME_US
-from telha_queue.config import QueueConfig
+from telha_queue.config import SIGNAL_KIND, QueueConfig
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.reserved_slots import reserving
@@ -210,6 +210,8 @@ class EngineBase(ABC):
                 _log.warning("could not fold the job counts; will try again later: %s", error)
 
     def _announce(self, write: Write, result: int) -> None:
+        if len(write.new_jobs) == 1 and write.new_jobs[0].kind == SIGNAL_KIND:
+            self.database.notifications.expect_answer()
         # Every waiter must learn when a delayed or limited job can start, so those are not offered to one.
         if result == APPLIED and write.only_adds_due_jobs() and not self.database.in_transaction:
             self.database.notifications.offer(write.new_jobs)

@@ -1,7 +1,8 @@
 """Wakes waiters: in this process directly, and in others through LISTEN and NOTIFY.
 
 NOTIFY serializes the commits that contain it, so a thread sends it separately and at a limited rate. Notifications can
-therefore be lost, and waiters also poll. The rate is higher while a process of a small fleet waits for results.
+therefore be lost, and waiters also poll. The rate is higher while a process of a small fleet waits for results or
+sends signals.
 See dispatch.py for which processes a new job wakes.
 """
 
@@ -24,7 +25,6 @@ import psycopg
 from telha_queue._internal.green import wait_for_socket
 from telha_queue._internal.locks import new_event
 from telha_queue._internal.platform import IS_WINDOWS
-from telha_queue.config import SIGNAL_KIND
 from telha_queue.engines.postgres.address import Address
 from telha_queue.engines.postgres.dispatch import MARKS, MAX_OFFERS, OFFER, Dispatch, Offer
 from telha_queue.engines.postgres.pool import Pool
@@ -34,7 +34,7 @@ from telha_queue.job import JobRecord
 
 READY, FINISHED = "ready", "finished"
 _AWAITED = "awaited"
-"""Accompanies the topics of a process that waits for results. Earlier releases ignore it."""
+"""Accompanies the topics of a process that waits for results or sends signals. Earlier releases ignore it."""
 POLL_SECS = 1.0
 _NOTIFY_INTERVAL_SECS = 0.01
 """A process that has more events within this time sends them together, and then waits twice as long."""
@@ -106,7 +106,7 @@ class Pace:
         """When each recent sender was last heard, oldest first."""
 
     def is_waiting(self, now: float) -> bool:
-        """Return whether this process has recently waited for a result."""
+        """Return whether this process has recently waited for a result, or sent a signal."""
         return now - self.waited_at < _RECENT_SECS
 
     def note_received(self, words: list[str], now: float) -> None:
@@ -160,8 +160,6 @@ class Notifications:
 
     def offer(self, jobs: Sequence[JobRecord]) -> None:
         """Like `publish(READY)`, if new, ready jobs are the only cause."""
-        if len(jobs) == 1 and jobs[0].kind == SIGNAL_KIND:  # two more notifications follow before its workflow answers
-            self._pace.waited_at = time.monotonic()
         if len(self._unsent) + len(jobs) > MAX_OFFERS:
             self.publish(READY)
             return
@@ -183,6 +181,10 @@ class Notifications:
     def listen(self) -> None:
         """Start receiving the events of other processes."""
         self._start("telha-listen", self._listen_until_closed)
+
+    def expect_answer(self) -> None:
+        """Raise the rate for a while after a signal, because two more notifications precede its workflow's answer."""
+        self._pace.waited_at = time.monotonic()
 
     def expect_results(self) -> None:
         """Raise the rate of notifications for a while, because a caller waits or polls for a result."""
