@@ -1,7 +1,7 @@
 """Run the torture harnesses.
 
-Each harness runs in its own process, and its result is saved as soon as it finishes, so an interrupted run keeps its
-results so far. --report rewrites the page after each harness; harnesses that did not run keep their saved results.
+Each harness runs in its own process. With --report, its result is saved and the page is rewritten when it finishes,
+so an interrupted run keeps its results so far. Harnesses that did not run keep their saved results.
 """
 
 from __future__ import annotations
@@ -40,10 +40,10 @@ def main() -> int:
             harness, result = running[future], future.result()
             failed += bool(result.failures)
             # Save first: printing fails if the reader of stdout has exited.
-            report.save(harness, result, arguments.scale, seed, arguments.why)
-            _print(runner.summarize(harness, result, seed))
             if arguments.report is not None:
+                report.save(harness, result, arguments.scale, seed, arguments.why)
                 report.write(arguments.report, HARNESSES)
+            _print(runner.summarize(harness, result, seed))
     return 1 if failed else 0
 
 

@@ -15,7 +15,8 @@ from telha_queue import __version__, build_info
 from tests.torture.harness import Harness, Result
 
 ROOT = Path(__file__).resolve().parents[2]
-RESULTS_FILE = ROOT / "build" / "torture" / "latest.json"
+RESULTS_FILE = ROOT / "tests" / "torture" / "results.json"
+"""Committed with the page, so that another checkout can repeat some harnesses and keep the others' results."""
 BEGIN, END = "<!-- written by python -m tests.torture: begin -->", "<!-- written by python -m tests.torture: end -->"
 TITLE = "# Torture testing\n\n"
 HEADINGS = ("Harness", "What it does", "Size", "Acknowledged", "Seconds", "Result")
@@ -52,14 +53,14 @@ def save(harness: Harness, result: Result, scale: str, seed: int, why: str = "")
         "run": f"telha-queue {__version__}, RocksDB {info['rocksdb']} ({info['rocksdb_mode']}, {asserts} assertions)",
         "code": source_hash(
             harness.name in ("server", "failover", "frames")
-            or harness.name.startswith(("pg-", "limit-", "workflow-", "output-"))
+            or harness.name.startswith(("agent-", "limit-", "output-", "pg-", "producer-", "workflow-"))
         ),
     }
     RESULTS_FILE.parent.mkdir(parents=True, exist_ok=True)
-    with RESULTS_FILE.with_suffix(".lock").open("w") as lock:
+    with Path(__file__).open() as lock:  # not the results file, which is replaced
         fcntl.flock(lock, fcntl.LOCK_EX)  # excludes concurrent runs
         temporary = RESULTS_FILE.with_suffix(".new")
-        temporary.write_text(json.dumps(read() | {harness.name: row}, indent=1))
+        temporary.write_text(json.dumps(read() | {harness.name: row}, indent=1, sort_keys=True) + "\n")
         temporary.replace(RESULTS_FILE)
 
 
