@@ -22,7 +22,8 @@ FLAGS = ["-std=c++20", "-O2", "-g0", "-Wall", "-Wextra", "-Wconversion", "-Werro
 def executable() -> Path:
     """Return the path of the baseline executable, compiling it first if it is missing or stale."""
     mode = str(build_info()["rocksdb_mode"])
-    target = ROOT / "build" / "bench" / f"baseline-{mode}"
+    library = Path(_rocksdb_prefix()).name if mode == "bundled" else mode
+    target = ROOT / "build" / "bench" / f"baseline-{library}"
     sources = [SOURCE, *(ROOT / "ext").rglob("*.hpp"), *(ROOT / "scripts").glob("*rocksdb*")]
     if target.exists() and target.stat().st_mtime > max(path.stat().st_mtime for path in sources):
         return target
@@ -35,6 +36,8 @@ def executable() -> Path:
 
 
 def _rocksdb_prefix() -> str:
+    if prefix := os.environ.get("TELHA_BUNDLED_PREFIX"):
+        return prefix
     result = subprocess.run(
         ["scripts/build-rocksdb.sh", "--where"], cwd=ROOT, text=True, stdout=subprocess.PIPE, check=False
     )

@@ -8,12 +8,14 @@ import subprocess
 from pathlib import Path
 from statistics import median
 
+import telha_queue
 from bench.load import pause
 from bench.published import COSTS, PAGE, README, RESULTS, ROOT, Data
 from bench.render import text
 from telha_queue import __version__, build_info
 
 ROCKSDB = "RocksDB {rocksdb} {rocksdb_mode}".format_map(build_info()) if "rocksdb" in build_info() else "no RocksDB"
+BUILD = "built in place" if Path(telha_queue.__file__).resolve().parents[1] == ROOT else "installed from a wheel"
 SAMPLES, SAMPLE_SECS = 9, 0.25
 OUTPUTS = (RESULTS, PAGE, COSTS, README, ROOT / "bench" / "counts.json")
 
@@ -33,7 +35,7 @@ def record_run(versions: str) -> Data:
     return {
         "version": __version__,
         "commit": commit(ROOT),
-        "software": versions,
+        "software": f"{BUILD}, {versions}",
         "cores": os.cpu_count(),
         "cpu": model,
         "linux": platform.release(),

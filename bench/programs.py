@@ -12,7 +12,7 @@ import sys
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
-from typing import Any, NoReturn
+from typing import Any
 
 from bench.peers.protocol import expect
 from bench.peers.server import running
@@ -20,6 +20,8 @@ from bench.published import ROOT
 from bench.report import FOLDER
 
 CALL_SECS = 120
+PEERS_PYTHON = os.environ.get("BENCH_PEERS_PYTHON", sys.executable)
+"""The interpreter that ran `python -m bench`, for which `make` installs the peers."""
 
 
 def link_benchmarks(directory: Path) -> None:
@@ -36,12 +38,12 @@ def interpreter(name: str) -> str:
     return str(Path(path).absolute())  # resolving its link would leave a virtual environment
 
 
-def restart(python: str, module: str, *flags: str) -> NoReturn:
-    """Continue in another interpreter. This process starts the queues' owners, so it needs the same package."""
+def use_installed_package() -> None:
+    """Make the interpreters that start from now on import their own telha-queue instead of the checkout's."""
     FOLDER.mkdir(parents=True, exist_ok=True)
     link_benchmarks(FOLDER)
     os.environ.update(PYTHONPATH=str(FOLDER), PYTHONSAFEPATH="1")  # ignore the sources in the working directory
-    os.execv(python, [python, "-m", module, *sys.argv[1:], *flags])
+    os.environ["BENCH_PEERS_PYTHON"] = PEERS_PYTHON
 
 
 class Programs:

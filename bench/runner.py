@@ -7,9 +7,7 @@ import sys
 from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from importlib.metadata import PackageNotFoundError
-from pathlib import Path
 
-import telha_queue
 from bench import report
 from bench.conditions import ROCKSDB, record_run
 from bench.load import Measurement, Options, parse_with_folder
@@ -17,7 +15,6 @@ from bench.peers.__main__ import require_disk
 from bench.peers.adapters.postgresql import PostgreSQL
 from bench.peers.protocol import PeerFailed
 from bench.peers.server import stop_on_sigterm
-from bench.programs import interpreter, restart
 from bench.published import Data
 from bench.render.text import paragraphs
 from bench.turns import log
@@ -38,25 +35,11 @@ def parse_arguments(parser: argparse.ArgumentParser, parts: Iterable[str] = ()) 
     return arguments
 
 
-def parse_for_wheel(parser: argparse.ArgumentParser, module: str, parts: Iterable[str] = ()) -> argparse.Namespace:
-    """Like `parse_arguments`, but continue in the interpreter that --python names."""
-    parser.add_argument("--python", type=interpreter, help="measure the telha-queue installed for this interpreter")
-    parser.add_argument("--restarted", action="store_true", help=argparse.SUPPRESS)
-    arguments = parse_arguments(parser, parts)
-    if arguments.python and not arguments.restarted:
-        peers = [f"--peers-python={arguments.peers_python}"] if "peers_python" in arguments else []
-        restart(arguments.python, module, "--restarted", *peers)  # its default is this interpreter
-    log(f"bench: measuring {Path(telha_queue.__file__).parent}")
-    return arguments
-
-
 def conclude(
     name: str, results: Data, tables: Callable[[Data], list[str]], arguments: argparse.Namespace, *software: str
 ) -> int:
     """End a benchmark that has its own tables: publish a full run, print them and return the exit code."""
-    is_in_place = Path(telha_queue.__file__).resolve().parents[1] == report.ROOT
-    build = "built in place" if is_in_place else "installed from a wheel"
-    results["run"] = record_run(", ".join([build, ROCKSDB, *software, f"PostgreSQL {PostgreSQL().version()}"]))
+    results["run"] = record_run(", ".join([ROCKSDB, *software, f"PostgreSQL {PostgreSQL().version()}"]))
     if not (arguments.quick or arguments.only):
         report.publish(name, results)
     print(paragraphs(tables(results)))

@@ -14,7 +14,6 @@ class Workload(NamedTuple):
     figures: tuple[str, ...] = (SINGLE, BULK, DRAIN)
     has_documents: bool = False
     has_result: bool = False
-    has_hooks: bool = False
     reaper_interval_secs: float | None = None
     cpu_secs: float = 0
     sleep_secs: float = 0
@@ -23,7 +22,6 @@ class Workload(NamedTuple):
 WORKLOADS = {
     "small": Workload(),
     "small with results": Workload(has_result=True),
-    "small with hooks": Workload((DRAIN,), has_hooks=True),
     "document": Workload(has_documents=True, has_result=True),
     "document with reaping": Workload((DRAIN,), has_documents=True, has_result=True, reaper_interval_secs=0.25),
     "1 ms of CPU": Workload((DRAIN,), cpu_secs=0.001),

@@ -11,17 +11,15 @@ from bench import runner
 from bench.batching import comparison, memory
 from bench.peers.protocol import PeerFailed
 from bench.peers.server import find_program, read_version
-from bench.programs import interpreter
+from bench.programs import PEERS_PYTHON, interpreter
 from bench.render import batching
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bench batching", description=__doc__)
-    parser.add_argument(
-        "--peers-python", type=interpreter, default=sys.executable, help="3.12 or newer, with the peers"
-    )
+    parser.add_argument("--peers-python", type=interpreter, default=PEERS_PYTHON, help="3.12 or newer, with the peers")
     parser.add_argument("--limit-secs", type=float, default=math.inf, help="skip rounds that would end after this time")
-    arguments = runner.parse_for_wheel(parser, __package__)
+    arguments = runner.parse_arguments(parser)
     options = arguments.options
     try:
         interpreters = comparison.probe_interpreters(options, arguments.peers_python)

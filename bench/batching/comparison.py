@@ -38,7 +38,6 @@ BACKLOGS = {
     Case("document", "sync"): dict.fromkeys((DEF, ASYNC, "blitzq", "cauli"), 25_000),
     Case("document", POSTGRES): {DEF: 12_000, ASYNC: 12_000, "gylo": 10_000, "pgqueuer": 5000},
     Case("document", "os"): dict.fromkeys((DEF, ASYNC, "blitzq", "cauli"), 25_000),
-    Case("small with hooks", "sync"): {DEF: 200_000},
     Case("document with reaping", "sync"): {DEF: 25_000},
     Case("1 ms of CPU", "os"): dict.fromkeys((DEF, "blitzq", "Huey"), 4500),
     Case("50 ms of waiting", "os"): {ASYNC: 50_000, "blitzq": 50_000, "taskiq": 15_000},

@@ -33,7 +33,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bench features", description=__doc__)
     parser.add_argument("--limit-secs", type=float, default=math.inf, help="skip rounds that would end after this time")
     parser.add_argument("--slots", nargs="+", type=int, help="compare these slots per worker process; publish nothing")
-    arguments = runner.parse_for_wheel(parser, __package__, CASES)
+    arguments = runner.parse_arguments(parser, CASES)
     if arguments.slots:
         return compare_slots(arguments)
     names = dict.fromkeys(["plain", *(arguments.only or CASES)])

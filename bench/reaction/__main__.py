@@ -32,7 +32,7 @@ BACKLOG_BATCHES = 30
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="python -m bench reaction", description=__doc__)
-    arguments = runner.parse_for_wheel(parser, __package__)
+    arguments = runner.parse_arguments(parser)
     options = arguments.options
     with ExitStack() as stack, ThreadPoolExecutor() as pool:  # the rounds mostly sleep, so the engines run together
         waiters = {engine: stack.enter_context(deployed(engine, options)) for engine in ENGINES}

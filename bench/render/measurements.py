@@ -28,7 +28,7 @@ def _comparison_table(results: list[Measurement]) -> str:
     for result in results:
         ours, theirs = text.pair(result)
         ratio = text.number(result.value) + (f" ({result.detail})" if result.detail else "")
-        rows.append([result.label, ours, f"{theirs} ({result.peer})", ratio + text.slower(result.value)])
+        rows.append([result.label, ours, f"{theirs} ({result.peer})", ratio + text.verdict(result.value)])
     return text.table(["workload", text.SUBJECT, "other queue", "times as fast"], *rows)
 
 

@@ -6,12 +6,13 @@ from statistics import median
 
 from bench.features import ENGINES
 from bench.published import read
-from bench.render import batching, chart, text
+from bench.render import batching, chart, text, workflows
 
 STORES = {"directory": "`sync`", "postgres": "PostgreSQL"}
 DRAINS = {"small tasks": "small, {}: drain", "20 kB documents": "document, {}: drain"}
 ENQUEUES = {"enqueues, one at a time": "small, {}: single enqueue", "enqueues, in bulk": "small, {}: bulk enqueue"}
-FEATURES = {"small tasks in the `production` case": "production", "a workflow's children": "gather"}
+PRODUCTION = "small tasks in the `production` case"
+FEATURES = {PRODUCTION: "production", "a workflow's children": "gather", "a workflow's steps": "steps"}
 OTHERS = {
     "web": "Concurrent enqueues and FastAPI, against taskiq and pgqueuer",
     "workflows": "Workflows, against Restate, DBOS, Absurd and unhinged",
@@ -29,11 +30,15 @@ def headline() -> list[str]:
         for name, label in DRAINS.items():
             rows.append([f"{ENGINES[engine]}: {name}", *batching.against_fastest(results, label.format(store))])
             peers += [each for each in results["figures"][label.format(store)] if each not in batching.OURS]
-        rows += [[f"{ENGINES[engine]}: {name}", _feature(engine, case), "", ""] for name, case in FEATURES.items()]
+        rows.append([f"{ENGINES[engine]}: {PRODUCTION}", _feature(engine, FEATURES[PRODUCTION]), "", ""])
+    rounds = read("workflows")["rounds"]["directory"]
+    rows.append(["directory: a workflow's steps", *workflows.against_fastest(rounds, "steps", batching.OURS)])
+    peers += [each for each in rounds if not each.startswith(text.SUBJECT)]
+    conditions = _conditions("batching", "features", "workflows")
     return [
         "![Bar chart of each queue's rates for small tasks and documents](bench/results/batching.svg)",
-        text.table(["tasks per second", *batching.COLUMNS], *rows),
-        f"Compared with {text.join(peers or ['no other queue'])}. {_conditions()}",
+        text.table(["per second", *batching.COLUMNS], *rows),
+        f"Compared with {text.join(peers or ['no other queue'])}. {conditions}",
     ]
 
 
@@ -53,14 +58,11 @@ def headline_chart() -> str:
 def application() -> list[str]:
     rows = [
         [name, *(cell(engine, key) for engine in STORES)]
-        for names, cell in (
-            (DRAINS, _compared),
-            (FEATURES | {"a workflow's steps": "steps"}, _feature),
-            (ENQUEUES, _compared),
-        )
+        for names, cell in ((DRAINS, _compared), (FEATURES, _feature), (ENQUEUES, _compared))
         for name, key in names.items()
     ]
-    return [text.table(["per second", *(ENGINES[engine] for engine in STORES)], *rows), _conditions()]
+    head = ["per second", *(ENGINES[engine] for engine in STORES)]
+    return [text.table(head, *rows), _conditions("batching", "features")]
 
 
 def other_results() -> list[str]:
@@ -86,7 +88,7 @@ def _rate(rounds: list[int] | None) -> str:
     return f"{median(rounds):,.0f}" if rounds else "not measured"
 
 
-def _conditions() -> str:
-    runs = [read(name)["run"] for name in ("batching", "features")]
+def _conditions(*benchmarks: str) -> str:
+    runs = [read(name)["run"] for name in benchmarks]
     setups = text.join("version {version} on {cores} cores of {cpu}".format_map(run) for run in runs)
     return f"Measured with {setups}{f' ({text.BUSY})' if any(map(text.is_busy, runs)) else ''}."

@@ -9,7 +9,7 @@ from bench.render.text import SUBJECT
 
 def embedded(results: Data) -> list[str]:
     def cell(ratios: Data) -> str:
-        return "{} ({} to {})".format(*map(_ratio, ratios["total"])) + text.slower(ratios["total"][0])
+        return "{} ({} to {})".format(*map(_ratio, ratios["total"])) + text.verdict(ratios["total"][0])
 
     loads, queues = results["workloads"], results["queues"]
     totals = [

@@ -11,19 +11,24 @@ from bench.published import Data
 SUBJECT = "telha-queue"
 BUSY = "busy, so these results are provisional"
 BUSY_CORES = 0.25
+NOISE = 1.15
+"""The rounds of one system often differ by this factor, so a smaller difference between two systems is not a lead."""
 
 
 def number(figure: float) -> str:
     return f"{figure:,.0f}" if figure >= 100 else f"{figure:.2f}"
 
 
-def slower(ratio: float) -> str:
-    """Return the mark of a comparison whose ratio, as printed, is below 1."""
-    return ", **slower**" if round(ratio, 2) < 1 else ""
+def verdict(ratio: float) -> str:
+    """Return the mark of a comparison, judged by its ratio as printed. A clear lead has none."""
+    printed = round(ratio, 2)
+    if printed < 1 / NOISE:
+        return ", **slower**"
+    return ", level" if printed <= NOISE else ""
 
 
 def compared(figure: float, ratio: float) -> str:
-    return f"{figure:,.0f} ({ratio:.2f}x){slower(ratio)}"
+    return f"{figure:,.0f} ({ratio:.2f}x){verdict(ratio)}"
 
 
 def failures(results: Data) -> list[str]:

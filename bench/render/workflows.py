@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from statistics import median
 
 from bench.published import Data, unpack
@@ -22,6 +23,13 @@ def tables(results: Data) -> list[str]:
     return [*blocks, f"Measured at {text.conditions(results['run'])}."]
 
 
+def against_fastest(rounds: Rounds, workload: str, ours: Iterable[str]) -> list[str]:
+    """Return the cells of our systems for a workload, and then that of the fastest peer."""
+    cells = _column(workload, rounds)
+    peer = _fastest_peer(workload, _medians(workload, rounds))
+    return [*(cells.get(system, "") for system in ours), f"{cells[peer]} ({peer})" if peer else ""]
+
+
 def _comparison(store: str, rounds: Rounds) -> str:
     columns = {workload: cells for workload in WORKLOADS if (cells := _column(workload, rounds))}
     head = [f"`{workload}`, {'ms' if workload in DELAYS else 'per second'}" for workload in columns]
@@ -31,14 +39,23 @@ def _comparison(store: str, rounds: Rounds) -> str:
 
 def _column(workload: str, rounds: Rounds) -> dict[str, str]:
     """Return each system's median. Ours also say how many times as fast they are as the fastest peer."""
-    medians = {
-        system: median(each[workload] for each in turns) for system, turns in rounds.items() if workload in turns[0]
-    }
-    peers = [figure for system, figure in medians.items() if not system.startswith(text.SUBJECT)]
+    medians = _medians(workload, rounds)
+    peer = _fastest_peer(workload, medians)
     cells = {}
     for system, figure in medians.items():
         cells[system] = text.number(figure)
-        if peers and system.startswith(text.SUBJECT):
-            ratio = min(peers) / figure if workload in DELAYS else figure / max(peers)
-            cells[system] += f" ({ratio:.2f}x){text.slower(ratio)}"
+        if peer and system.startswith(text.SUBJECT):
+            ratio = medians[peer] / figure if workload in DELAYS else figure / medians[peer]
+            cells[system] += f" ({ratio:.2f}x){text.verdict(ratio)}"
     return cells
+
+
+def _medians(workload: str, rounds: Rounds) -> dict[str, float]:
+    return {
+        system: median(each[workload] for each in turns) for system, turns in rounds.items() if workload in turns[0]
+    }
+
+
+def _fastest_peer(workload: str, medians: dict[str, float]) -> str | None:
+    fastest_first = sorted(medians, key=lambda system: medians[system], reverse=workload not in DELAYS)
+    return next((system for system in fastest_first if not system.startswith(text.SUBJECT)), None)

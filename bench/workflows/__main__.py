@@ -10,7 +10,7 @@ from itertools import product
 from bench import published, report, runner
 from bench.load import Measurement
 from bench.peers.protocol import PeerFailed
-from bench.programs import interpreter
+from bench.programs import PEERS_PYTHON, interpreter
 from bench.render.workflows import tables
 from bench.turns import log
 from bench.workflows import WORKLOADS, comparison, gather, resumption, sleeping
@@ -47,13 +47,13 @@ def main() -> int:
 
 def _parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m bench workflows", description=__doc__)
-    parser.add_argument("--peers-python", type=interpreter, default=sys.executable, help="has the other engines")
+    parser.add_argument("--peers-python", type=interpreter, default=PEERS_PYTHON, help="has the other engines")
     parser.add_argument("--postgres", action="store_true", help="run every part on PostgreSQL too (slow)")
     selection = parser.add_argument_group("run only some of the comparison, and publish nothing")
     selection.add_argument("--stores", nargs="+", choices=STORES)
     selection.add_argument("--systems", nargs="+", choices=SYSTEMS)
     selection.add_argument("--workloads", nargs="+", choices=WORKLOADS)
-    arguments = runner.parse_for_wheel(parser, __package__, PARTS)
+    arguments = runner.parse_arguments(parser, PARTS)
     if not arguments.only and (arguments.stores or arguments.systems or arguments.workloads):
         arguments.only = [COMPARISON]
     return arguments

@@ -21,6 +21,7 @@ from bench.peers import report as peers_report
 from bench.peers.measure import Timing
 from bench.peers.processes import section
 from bench.render import pages
+from bench.render.text import verdict
 
 RUN = {
     "version": "9.8.7",
@@ -61,7 +62,7 @@ def test_ratio_and_mark_follow_the_figures_shown(results):
     rates = {"a": [1127, 1086, 662], "b": [909, 909, 909]}  # the median of the ratios to "a" is above 1
     publish("web", [advantage("work", peer, [1336, 814, 908], each) for peer, each in rates.items()])
     assert "| 908/s | 1,086/s (a) | 0.84 (rounds 0.75 to 1.37), **slower** |" in words(results / "web.md")
-    assert "| 908/s | 909/s (b) | 1.00 (rounds 0.90 to 1.47) |" in words(results / "web.md")
+    assert "| 908/s | 909/s (b) | 1.00 (rounds 0.90 to 1.47), level |" in words(results / "web.md")
     assert "results/web.md) | 9.8.7 |" in words(published.PAGE)
 
 
@@ -113,7 +114,6 @@ def test_feature_costs_are_ratios_of_medians(results):
     }
     report.publish("features", {"rates": rates, "run": RUN})
     assert "| a workflow's children | 300 | 5 |" in words(published.PAGE)
-    assert "| directory: a workflow's children | 300 |" in words(published.README)
     assert "an empty task | 1.00 | 1.00 |" in words(published.COSTS)
     assert "| 0.15 | 0.05 | not measured |" in words(published.COSTS)
 
@@ -123,7 +123,8 @@ def test_shared_mode_marks_losses(results):
     rates["beanstalkd"][next(iter(section.WORKLOADS))] = [2000]
     data = section.summarize(rates) | PEERS_RUN | {"versions": {}, "measurements": []}
     report.publish("peers", {"processes": data})
-    assert "| telha-queue, `shared=True` | 100 (0.05x), **slower** | 100 (1.00x) |" in words(results / "peers.md")
+    page = words(results / "peers.md")
+    assert "| telha-queue, `shared=True` | 100 (0.05x), **slower** | 100 (1.00x), level |" in page
 
 
 def test_embedded_comparison_names_any_faster_peer(results):
@@ -140,6 +141,11 @@ def test_embedded_comparison_names_any_faster_peer(results):
     report.publish("peers", {"embedded": data | PEERS_RUN})
     assert "| 0.50 (0.50 to 0.50), **slower** | 3.0 (3.0 to 3.0) |" in words(results / "peers.md")
     assert "| beanstalkd | 1.0 / 5.0 |" in words(results / "peers.md")
+
+
+@pytest.mark.parametrize(("ratio", "mark"), [(0.86, ", **slower**"), (0.87, ", level"), (1.154, ", level"), (1.16, "")])
+def test_difference_within_the_noise_is_level(ratio, mark):
+    assert verdict(ratio) == mark
 
 
 def test_longer_delay_is_slower(results):
@@ -161,6 +167,7 @@ def test_workflows_are_rendered_against_the_fastest_peer_of_each_workload(result
     assert "`def` | 600 (2.00x) | 8.00 (0.25x), **slower** |" in page
     assert "`linger_secs=30` | | 1.00 (2.00x) | | a | 300 | 4.00 |" in page
     assert "not measured: c." in page
+    assert "| directory: a workflow's steps | 600 (2.00x) | | 300 (a) |" in words(published.README)
     assert "results/workflows.md) | 9.8.7 |" in words(published.PAGE)
 
 
@@ -217,3 +224,12 @@ def test_command_selects_the_benchmark(arguments, name):
         [sys.executable, "-m", "bench", *arguments, "--help"], cwd=published.ROOT, text=True
     )
     assert f"python -m bench {name}" in usage
+
+
+def test_other_interpreter_runs_the_benchmark_without_the_checkouts_package(tmp_path):
+    python = tmp_path / "python"
+    python.write_text('#!/bin/sh\necho "$PYTHONSAFEPATH $BENCH_PEERS_PYTHON $*"\n')
+    python.chmod(0o755)
+    command = [sys.executable, "-m", "bench", "web", "--python", python, "--quick"]
+    output = subprocess.check_output(command, cwd=published.ROOT, text=True)
+    assert output == f"1 {sys.executable} -m bench.web --quick\n"

@@ -1,22 +1,12 @@
-from collections.abc import Iterator
 from typing import Any
 
 from bench.batching import LIMIT_SECS
-from bench.batching.apps import HAS_RESULT, LOCATION, VARIANT, WORKLOAD, handle, handle_async, started
+from bench.batching.apps import HAS_RESULT, LOCATION, VARIANT, handle, handle_async, started
 from telha_queue import App, JobState
 
 Result = list[float] if HAS_RESULT else None
 
-
-def resource() -> Iterator[object]:
-    yield object()
-
-
-def around(job: object) -> Iterator[None]:
-    yield
-
-
-app = App(LOCATION, lifespan={"model": resource}, middleware=[around]) if WORKLOAD.has_hooks else App(LOCATION)
+app = App(LOCATION)
 
 if VARIANT == "async def":
 
