@@ -333,7 +333,7 @@ class AsyncFlow(_BaseFlow):
       Within a branch, therefore, react to an error in `except`, and not through `return_exceptions=True`.
     - The attempts are reset once the steps that ran together at the start of an attempt are all stored.
     - The other methods wait until no `step` is in progress, and a suspension stops all branches. Two calls that would
-      wait at once raise InvalidStep, as do `added` and `removed` in a branch.
+      wait at once raise InvalidStep, as do `added` and `removed` while steps overlap.
     - A step's output is held until the step is stored, and a durable checkpoint raises InvalidStep, unless the step
       runs alone. When a sibling begins, what a step has emitted so far is retracted and held.
     - A `TaskGroup` may cancel branches because of an error. Their running steps are still stored, but how far each
@@ -341,20 +341,7 @@ class AsyncFlow(_BaseFlow):
     """
 
     _replay: OverlappingReplay
-
-    def __init__(self, replay: OverlappingReplay) -> None:
-        super().__init__(replay)
-        self._branches = Branches(replay)
-
-    def added(self, name: str) -> bool:
-        """See `Flow.added`."""
-        self._branches.require_outside_stretch("added", name)
-        return super().added(name)
-
-    def removed(self, name: str) -> None:
-        """See `Flow.removed`."""
-        self._branches.require_outside_stretch("removed", name)
-        super().removed(name)
+    _branches: Branches
 
     @overload
     async def step(self, name: str, function: Callable[P, Awaitable[R]], /, *args: P.args, **kwargs: P.kwargs) -> R: ...

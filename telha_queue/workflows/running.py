@@ -14,7 +14,7 @@ from telha_queue.worker import Job
 from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.workflows.checkpoints import Checkpoints
 from telha_queue.workflows.flow import AsyncFlow, Flow, outcome_of
-from telha_queue.workflows.overlap.branches import awaited_outcome
+from telha_queue.workflows.overlap.branches import Branches, awaited_outcome
 from telha_queue.workflows.overlap.replay import OverlappingReplay
 from telha_queue.workflows.replay import InvalidStep, Replay, Suspended
 from telha_queue.workflows.restarts import current_arguments
@@ -114,10 +114,11 @@ def _tracked(method: Any) -> Any:
 
 
 class _TrackedFlow(AsyncFlow):
-    """Notices a call that is never awaited, which a coroutine function cannot do itself."""
+    """The flow of a real run. It notices a call that is never awaited, which a coroutine function cannot do itself."""
 
     def __init__(self, replay: OverlappingReplay) -> None:
         super().__init__(replay)
+        self._branches = Branches(replay)  # needs a running loop, which a user's fake `AsyncFlow` may lack
         self._unfinished: dict[int, tuple[ref[Any], tuple[Any, ...], dict[str, Any]]] = {}
         """By the id of each call's `kwargs`, which is the one new object that the coroutine can know."""
         self._dropped: list[ref[Any]] = []
@@ -126,6 +127,16 @@ class _TrackedFlow(AsyncFlow):
     step, gather, sleep = map(_tracked, (AsyncFlow.step, AsyncFlow.gather, AsyncFlow.sleep))
     wait, wait_any, first = map(_tracked, (AsyncFlow.wait, AsyncFlow.wait_any, AsyncFlow.first))
     start, defer, restart = map(_tracked, (AsyncFlow.start, AsyncFlow.defer, AsyncFlow.restart))
+
+    def added(self, name: str) -> bool:
+        """See `Flow.added`."""
+        self._branches.require_outside_stretch("added", name)
+        return super().added(name)
+
+    def removed(self, name: str) -> None:
+        """See `Flow.removed`."""
+        self._branches.require_outside_stretch("removed", name)
+        super().removed(name)
 
     def _before_new(self) -> None:
         if self._dropped:

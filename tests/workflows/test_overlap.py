@@ -405,7 +405,8 @@ async def _two_waits(flow):
 
 async def _declared(flow):
     async def branch():
-        flow.added("b")
+        if flow.added("b"):
+            await flow.step("b", int)
 
     await asyncio.gather(flow.step("a", int), branch())
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import sys
+from asyncio import sleep  # by name, because users' tests patch `asyncio.sleep`
 from collections.abc import Awaitable, Callable
 from contextvars import ContextVar
 from functools import partial
@@ -48,6 +49,8 @@ class Branches:
         """The calls that are about to raise an error."""
         self._waiting: set[FlowCall] = set()
         """The calls that may suspend the workflow."""
+        self._problem_if_joined: str | None = None
+        """A declaration beside the only call in progress is valid unless another call joins that one."""
         self._steps_in_progress = 0
         self._writer = Writes()
         self._writes = self._writer.pending
@@ -87,7 +90,7 @@ class Branches:
         if step.overlaps and self._replay.is_checked:
             await self._in_reverse_order(step)
         elif call.is_branch and not step.overlaps:
-            await asyncio.sleep(0)  # branches that share a lock must take turns, as they did when the step ran
+            await sleep(0)  # branches that share a lock must take turns, as they did when the step ran
         return step
 
     async def _in_reverse_order(self, step: Step) -> None:
@@ -266,6 +269,8 @@ class Branches:
     def _on_branch_ended(self, task: asyncio.Task[Any]) -> None:
         """Reading the exception also keeps asyncio from logging Suspended for a task that is never awaited."""
         self._tasks.discard(task)
+        if self._replay.stretch is None and not (self._is_closed or self._replay.is_ending):
+            return  # any exception is the user's, which asyncio should log
         has_failed = not task.cancelled() and task.exception() is not None
         if (stretch := self._replay.stretch) is not None:
             stretch.has_cancellation |= task.cancelled() and stretch.has_error
@@ -283,6 +288,9 @@ class Branches:
             await self._until_replayed(lambda: False, call)
         if self._calls:
             replay.begin_stretch()
+            if self._problem_if_joined is not None:
+                replay.halt(InvalidStep(self._problem_if_joined))
+        self._problem_if_joined = None
         self._calls[call] = None
         if digest is not None:
             self._steps_in_progress += 1
@@ -291,7 +299,10 @@ class Branches:
     async def _let_siblings_call(self, call: FlowCall) -> None:
         """Tasks that were created together make their calls before any of their steps begins."""
         if call.is_branch or self._replay.stretch is not None:
-            await asyncio.sleep(0)
+            first = next(iter(self._calls)).task
+            if first is not None and first.get_loop() is not asyncio.get_running_loop():
+                self._replay.halt(InvalidStep(f"step {call.name!r} overlaps one in another event loop; use one loop"))
+            await sleep(0)
 
     async def _await_turn(self, call: FlowCall, may_begin: Callable[[], bool]) -> None:
         replay = self._replay
@@ -341,16 +352,24 @@ class Branches:
     def note_going_on(self) -> None:
         """Like a call of the flow, for an integration whose steps run in other tasks than its caller's."""
         self.note_handling()
-        if not self.is_in_branch and not self._has_other_branch(None):
+        if self._follows_all_branches():
             self._replay.raised = []
 
     def require_outside_stretch(self, method: str, name: str) -> None:
         """Halt if the answer to a declaration could depend on the order of calls."""
-        task = asyncio.current_task()
-        is_branch = self._replay.stretch is not None and (task is not self._own_task or self._has_other_branch(task))
-        if is_branch or any(each is not running_call.get() for each in self._calls):
-            problem = f"flow.{method}({name!r}) is called while steps overlap; call it before the branches begin"
+        problem = f"flow.{method}({name!r}) is called while steps overlap; call it before the branches begin"
+        has_sibling = any(each is not running_call.get() for each in self._calls.copy())
+        if self._replay.stretch is None:
+            if has_sibling:
+                self._problem_if_joined = problem
+        elif has_sibling or not self._follows_all_branches():
             self._replay.halt(InvalidStep(problem))
+
+    def _follows_all_branches(self) -> bool:
+        try:
+            return not self.is_in_branch and not self._has_other_branch(None)
+        except RuntimeError:  # in a thread
+            return False
 
     # Waiting
 
@@ -405,9 +424,14 @@ class Branches:
 
 
 def _wake(sleepers: list[_Sleeper]) -> None:
-    for _, future in sorted(sleepers, key=itemgetter(0)):
-        if not future.done():  # its task may have been cancelled
+    loop = asyncio.get_running_loop()
+    for order, future in sorted(sleepers, key=itemgetter(0)):
+        if future.done():  # its task has been cancelled
+            continue
+        if future.get_loop() is loop:
             future.set_result(None)
+        else:
+            future.get_loop().call_soon_threadsafe(_wake, [(order, future)])
     sleepers.clear()
 
 

@@ -126,10 +126,11 @@ class OverlappingReplay(Replay):
             self._history.has_open_row = True
         return step
 
-    def _take_later(self, call: FlowCall, identity: Identity) -> Step | None:
+    def _take_later(self, identity: Identity) -> Step | None:
         """Look past the next step, which may belong to a branch that happened to run alone, and now comes later.
 
-        A lone branch, as under `asyncio.wait_for`, keeps the rule that a changed input takes the step at its position.
+        Outside a stretch, a changed input takes the step at its position, as in any sequential workflow. A later step
+        can have this input by chance, for example if steps modify an argument.
         """
         head, (step_type, name, digest) = self._ahead[0], identity
         has_same_name = (head.type, head.name) == (step_type, name)
@@ -137,7 +138,7 @@ class OverlappingReplay(Replay):
             return None
         self._history.read_all()
         for index, step in enumerate(self._ahead):
-            is_movable = step.overlaps or not (has_same_name and call.is_last_branch)
+            is_movable = step.overlaps or self.stretch is not None or not has_same_name
             if is_movable and step.ended_at is not None and identity_of(step) == identity:
                 del self._ahead[index]
                 self._on_set_aside(step)
@@ -151,7 +152,7 @@ class OverlappingReplay(Replay):
         self._enter_stretch()
         step = self._take_unused(caller, identity, may_be_open=True)
         if step is None and self._ahead and caller.is_branch:
-            step = self._take_later(caller, identity)
+            step = self._take_later(identity)
         if step is None and not self._ahead:
             return self._create_for(caller, step_type, digest)
         step = step or super()._find(step_type, name, digest, call)
@@ -182,20 +183,21 @@ class OverlappingReplay(Replay):
             self._end_stretch(self._last_number, action)
         if step_type != "step" and self.unused.open_step is not None:
             raise self._open_step_mismatch(action)
+        if self.stretch is None:  # before `_create`, which releases the job if the worker is stopping
+            self._before_step_in_turn()
         step = self._create(step_type, call.name, digest)
         if self.stretch is None:
-            self._on_step_in_turn(call, step)
+            self._warn_if_alike(call, step)
         else:
             self._reject_alike(self.stretch, call, step)
         return step._replace(follows_cancellation=True) if follows_cancellation else step
 
-    def _on_step_in_turn(self, call: FlowCall, step: Step) -> None:
+    def _before_step_in_turn(self) -> None:
         """A step outside a stretch handles every earlier error, and has attempts of its own."""
         self.raised.clear()
         if not self._resets_attempts:
             self._resets_attempts = True
             self.job._write_rows([], resets_attempts=True)
-        self._warn_if_alike(call, step)
 
     def _reject_alike(self, stretch: Stretch, call: FlowCall, step: Step) -> None:
         """Reject equal calls from different tasks, since a replay could not tell which value belongs to which."""
@@ -460,6 +462,7 @@ class OverlappingReplay(Replay):
                 withdrawn.append(step)
                 self._failures.withdraw(each.error)
         if withdrawn:
+            self._has_stored = False  # a test must not replay this run, which would repeat their steps
             self.delete_rows(self.rows.step(step.number) for step in withdrawn)
             numbers = {step.number for step in withdrawn}
             self._last_number = max(self._last_number, self._highest)

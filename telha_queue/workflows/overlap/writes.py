@@ -19,7 +19,7 @@ R = TypeVar("R")
 
 
 class Writes:
-    """Only the event loop may use it."""
+    """Only one event loop at a time may use it. A thread of the workflow may run steps in a loop of its own."""
 
     def __init__(self) -> None:
         self.pending: deque[tuple[Callable[[], Any], asyncio.Future[Any], Callable[[], None]]] = deque()
@@ -34,12 +34,13 @@ class Writes:
     ) -> asyncio.Future[R]:
         """Call a function after those submitted earlier, even if the returned future is cancelled.
 
-        `after_write` is then called on the loop. If steps overlap, their functions may fill the loop's executor, so the
-        run gets one of its own.
+        `after_write` is then called on the caller's loop. Overlapping steps, or threads with their own loops, may fill
+        the workflow's executor, so the run then gets one of its own.
         """
-        if overlaps:
+        loop = asyncio.get_running_loop()
+        if overlaps or loop is not self._loop:
             self._shared_executor = None
-        result = self._loop.create_future()
+        result = loop.create_future()
         self.pending.append((partial(copy_context().run, blocking), result, after_write))
         if len(self.pending) == 1:
             self._start()
@@ -48,13 +49,16 @@ class Writes:
     def _start(self) -> None:
         if (executor := self._shared_executor or self._own_executor) is None:
             executor = self._own_executor = LoopExecutor(0)
-        self._running = executor.submit(self.pending[0][0])
-        self._running.add_done_callback(partial(self._report, copy_context()))
+        blocking, result, _ = self.pending[0]
+        self._running = executor.submit(blocking)
+        self._running.add_done_callback(partial(self._report, result.get_loop(), copy_context()))
 
-    def _report(self, context: Context, write: Future[Any]) -> None:
+    def _report(self, loop: asyncio.AbstractEventLoop, context: Context, write: Future[Any]) -> None:
         """Runs in the executor's thread."""
-        if not self._loop.is_closed():
-            self._loop.call_soon_threadsafe(self._on_ended, write, context=context)
+        if loop.is_closed():
+            loop = self._loop
+        if not loop.is_closed():
+            loop.call_soon_threadsafe(self._on_ended, write, context=context)
 
     def _on_ended(self, write: Future[Any]) -> None:
         if write is not self._running:  # it was abandoned

@@ -1,0 +1,151 @@
+"""Async workflows that use several tasks or threads, but whose steps never overlap, follow the sequential rules."""
+
+import asyncio
+import gc
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from itertools import count
+from unittest.mock import AsyncMock, patch
+
+import pytest
+
+from telha_queue import AsyncFlow
+from telha_queue.errors import JobFailed
+from telha_queue.worker import Retry
+from tests.polling import TIMEOUT_SECS
+
+with_and_without_replay = pytest.mark.parametrize("replay", [False, True])
+
+
+def result_of(app, function, replay=False):
+    workflow = app.workflow("flow", max_attempts=3)(function)
+    with app.testing(replay=replay):
+        return workflow.enqueue().result(3600)
+
+
+def fail():
+    raise Retry("down")
+
+
+def test_changed_input_takes_the_step_at_its_position(app):
+    numbers = count(1)
+
+    def add(buffer):
+        buffer.append("row")
+        if len(buffer) == 2:
+            buffer.clear()
+        return next(numbers)
+
+    async def body(flow):
+        buffer = await flow.step("open", list)
+        return [await asyncio.create_task(flow.step("add", add, buffer)) for _ in range(4)]
+
+    async def function(flow):
+        values = await asyncio.create_task(body(flow))
+        await flow.sleep("pause", 60)
+        return values
+
+    assert result_of(app, function) == [1, 2, 3, 4]
+
+
+@with_and_without_replay
+def test_branches_that_share_a_lock_may_declare_changes(app, replay):
+    async def function(flow):
+        lock = asyncio.Lock()
+
+        async def branch(number):
+            flow.removed("legacy")
+            assert flow.added("parse")
+            async with lock:
+                return await flow.step("parse", int, number)
+
+        return await asyncio.gather(*map(branch, "012"))
+
+    assert result_of(app, function, replay) == [0, 1, 2]
+
+
+def test_thread_may_declare_a_change(app):
+    async def function(flow):
+        return await asyncio.to_thread(lambda: flow.added("scan"))
+
+    assert result_of(app, function) is True
+
+
+@with_and_without_replay
+def test_fallback_step_has_attempts_of_its_own(app, replay):
+    async def function(flow):
+        with suppress(Retry):
+            await asyncio.create_task(flow.step("primary", fail))
+        return await flow.step("fallback", lambda: flow.job.attempt)
+
+    assert result_of(app, function, replay) == 1
+
+
+@with_and_without_replay
+def test_unhandled_error_of_a_branch_ends_the_workflow(app, replay):
+    async def function(flow):
+        lock = asyncio.Lock()
+
+        async def branch(name, step):
+            async with lock:
+                await flow.step(name, step)
+
+        await asyncio.gather(branch("a", fail), branch("b", int))
+
+    with pytest.raises(JobFailed) as failure:
+        result_of(app, function, replay)
+    assert failure.value.error.startswith("Retry: down")
+
+
+@with_and_without_replay
+def test_step_may_run_in_another_loop_while_the_workflows_loop_is_blocked(app, replay):
+    async def function(flow):
+        with ThreadPoolExecutor() as pool:
+            return [pool.submit(asyncio.run, flow.step("parse", int, each)).result(TIMEOUT_SECS) for each in "12"]
+
+    assert result_of(app, function, replay) == [1, 2]
+
+
+def test_steps_of_two_loops_cannot_overlap(app):
+    has_called = threading.Event()
+
+    async def call(flow):
+        asyncio.get_running_loop().call_soon(has_called.set)
+        await flow.step("b", int)
+
+    async def function(flow):
+        await asyncio.gather(flow.step("a", has_called.wait, TIMEOUT_SECS), asyncio.to_thread(asyncio.run, call(flow)))
+
+    with pytest.raises(JobFailed, match="another event loop"):
+        result_of(app, function)
+
+
+def test_error_of_a_task_that_is_never_awaited_is_logged(app, caplog):
+    async def background(flow):
+        await flow.step("a", int)
+        raise LookupError("forgotten")
+
+    async def function(flow):
+        await asyncio.wait([asyncio.create_task(background(flow))])
+
+    result_of(app, function)
+    gc.collect()
+    assert "LookupError: forgotten" in caplog.text
+
+
+def test_patched_sleep_sees_only_the_users_calls(app):
+    async def function(flow):
+        await asyncio.create_task(flow.step("a", int))
+
+    with patch("asyncio.sleep", AsyncMock()) as sleep:
+        result_of(app, function)
+    sleep.assert_not_awaited()
+
+
+def test_fake_flow_needs_no_run():
+    class Fake(AsyncFlow):
+        async def step(self, name, function, /, *args):
+            return function(*args)
+
+    assert asyncio.run(Fake(None).step("parse", int, "1")) == 1
