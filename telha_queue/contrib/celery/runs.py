@@ -78,7 +78,7 @@ class Run:
             from greenlet import GreenletExit
 
             self._admit(GreenletExit, starts=True)
-        elif pid == os.getpid():
+        elif pid == os.getpid() and worker.dispatcher is None:  # a prefork pool gives this pid for a task that it drops
             self._admit(TaskRevokedError, starts=True)
         elif not self._acks_late and worker.dispatcher is None:
             self._leases.start(self._tag)

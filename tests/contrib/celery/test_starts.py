@@ -1,8 +1,13 @@
 """A prefork worker records a start only for a task that a process is ready to run, and before that process has it."""
 
+import os
+from contextvars import copy_context
+from unittest.mock import MagicMock
+
 import pytest
 
 from telha_queue import JobState
+from telha_queue.contrib.celery.runs import Run
 from telha_queue.facade.framework_tasks import STARTED
 from tests.conftest import TIMEOUT_SECS
 from tests.contrib.celery.jobs import FLAGS, ended, jobs_of, on_directory
@@ -91,3 +96,15 @@ def test_revoked_tasks_give_their_turn_to_the_next(broker, gate):
                 result.revoke()
         assert last.get(timeout=TIMEOUT_SECS) == 4
     assert ended(broker, running).state == JobState.COMPLETED
+
+
+def test_prefork_pool_may_accept_a_revoked_task_in_the_main_process():
+    """It does so when the task's process exits before reading it. An exception would end the worker."""
+
+    class Request(MagicMock):
+        on_accepted = MagicMock()
+
+    worker, request = MagicMock(**{"pool.is_green": False}), Request(**{"revoked.return_value": True})
+    run = Run(worker=worker, deliveries=MagicMock(), request=request, received_at=0)
+    copy_context().run(run.on_accepted, os.getpid())
+    Request.on_accepted.assert_called_once_with(request, os.getpid())
