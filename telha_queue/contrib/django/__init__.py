@@ -16,12 +16,14 @@ if TYPE_CHECKING:
     from telha_queue.contrib.django.backend import TelhaBackend
     from telha_queue.contrib.django.results import TaskAborted
 else:
+    _MODULES = {"TaskAborted": "results", "TelhaBackend": "backend"}
 
     def __getattr__(name: str) -> object:
-        module = {"TaskAborted": "results", "TelhaBackend": "backend"}.get(name)
-        if module is None:
+        if name in _MODULES.values():
+            return _import_module(f"{__name__}.{name}")
+        if name not in _MODULES:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-        return getattr(_import_module(f"{__name__}.{module}"), name)
+        return getattr(__getattr__(_MODULES[name]), name)
 
 
 __all__ = ["TaskAborted", "TelhaBackend", "manage_connections"]
