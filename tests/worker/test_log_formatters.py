@@ -6,14 +6,16 @@ import sys
 import threading
 from collections import deque
 from contextvars import ContextVar
+from copy import copy
 from functools import partial
+from logging.handlers import RotatingFileHandler
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 
 from telha_queue.worker.logs import JsonFormatter, KeyValueFormatter
-from telha_queue.worker.processes.log_formatters import describe
+from telha_queue.worker.processes.log_formatters import Formatted, describe
 
 
 def holding(value):
@@ -73,3 +75,21 @@ def test_usual_formatters_can_be_compared(make):
 @pytest.mark.parametrize("value", [sys.__stderr__, list(range(10_000))], ids=["opaque", "large"])
 def test_formatter_that_cannot_be_read_whole_has_no_description(value):
     assert describe(holding(value)) is None
+
+
+SECRET = "hunter2"
+
+
+class Hiding(logging.Formatter):
+    def format(self, record):
+        return super().format(record).replace(SECRET, "***")
+
+
+@pytest.mark.parametrize(("key", "line"), [("public", "task key=public"), (SECRET, "worker key=***")])
+def test_tasks_text_is_used_unless_it_shows_what_the_worker_hides(tmp_path, key, line):
+    handler = RotatingFileHandler(tmp_path / "log", maxBytes=1000)
+    handler.setFormatter(formatter := Hiding("%(asctime)s %(message)s", "worker"))
+    record = logging.makeLogRecord({"msg": f"key={key}"})
+    Formatted(f"task key={key}", id(formatter), describe(formatter)).emit(handler, record, copy(record))
+    handler.close()
+    assert ((tmp_path / "log").read_text(), record.asctime) == (f"{line}\n", "worker")

@@ -101,14 +101,26 @@ class Formatted(NamedTuple):
         """Call the handler's `emit`, which gets the text from `format`. Requires the handler's lock.
 
         The text is not used if the formatter has been replaced or changed by now, or if the record differs from
-        `as_sent`, as when an overridden `emit` redacts it.
+        `as_sent`, as when an overridden `emit` redacts it. Nor is it used if it shows a word of the message or
+        traceback that the worker's formatter hides, because that formatter may read its secrets from a global.
         """
         own_format, was_assigned = handler.format, "format" in vars(handler)
+        unchanged = vars(as_sent)
 
         def format_record(given: logging.LogRecord) -> str:
+            nonlocal unchanged
             formatter = handler.formatter
             is_same = id(formatter) == self.formatter_id and describe(formatter) == self.formatter_description
-            return self.text if is_same and vars(given) == vars(as_sent) else own_format(given)
+            if not is_same or vars(given) != unchanged:
+                return own_format(given)
+            try:
+                own_text = own_format(given)  # also sets attributes that `emit` may read, such as `asctime`
+            except Exception:  # noqa: BLE001  # it may need objects that only the task has
+                return self.text
+            finally:
+                unchanged = vars(given).copy()  # a rotating handler formats each record twice
+            hidden = _words(f"{as_sent.msg} {as_sent.exc_text or ''}") - _words(own_text)
+            return own_text if hidden & _words(self.text) else self.text
 
         vars(handler)["format"] = format_record
         try:
@@ -118,3 +130,7 @@ class Formatted(NamedTuple):
                 vars(handler)["format"] = own_format
             else:
                 del vars(handler)["format"]
+
+
+def _words(text: str) -> set[str]:
+    return set(re.findall(r"\w+", text))
