@@ -258,10 +258,10 @@ class Worker:
         self._monitor = LeaseMonitor(
             self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason), self._on_tick
         )
-        self._lingering = Lingering(queue, self._slots, self._monitor, lambda: self._poller.watch_spare())
+        self._worker_lingering = Lingering(queue, self._slots, self._monitor, lambda: self._poller.watch_spare())
         for task in tasks:
             if task.limits.linger_secs or task.kind == SIGNAL_KIND:
-                task.limits.lingering = self._lingering
+                task.limits.lingering = self._worker_lingering
         ttl_secs = settings.requested_ttl_secs(queue)
         self._limited = LimitedOutcomes(queue, self._monitor, self._writer, ttl_secs or queue.config.lease_ttl_secs)
         self._cooldowns = Cooldowns(queue, self._slots)
@@ -301,7 +301,7 @@ class Worker:
         self._cancellations = CancellationWatcher(queue, self._slots, self._executor.interrupt)
         recovery = LeaseRecovery(queue, scope, tasks) if settings.reaper and policy.recovers_leases else None
         self._reclaimer = Reclaimer(queue, settings.reaper, recovery.note_reclaimed if recovery else None, tasks)
-        self._postponed = PostponedJobs(queue, scope, tasks)
+        self._worker_postponed = PostponedJobs(queue, scope, tasks)
         self._suspects = Suspects(
             queue, tasks, start=self._executor.start, put_outcome=self._writer.put, poll_again=self._slots.notify
         )
@@ -323,7 +323,7 @@ class Worker:
             release=self._executor.requeue,
             on_leased=self._reclaimer.note_leased,
             on_error=self._set_store_error,
-            awaits_signals=lambda: self._lingering.awaits_signals,
+            awaits_signals=lambda: self._worker_lingering.awaits_signals,
             deadline=deadline,
         )
         self._outcome_reporter = OutcomeReporter(self, self._executor.telemetry, self._poller.interrupt)
@@ -360,8 +360,9 @@ class Worker:
             announcer=self._announcer,
             keeper=self._keeper,
             reclaimer=self._reclaimer,
-            postponed=self._postponed,
+            postponed=self._worker_postponed,
             suspects=self._suspects,
+            stop_notice=self._worker_run_loop.stop_notice,
             health=self._health,
         )
 
@@ -395,7 +396,8 @@ class Worker:
             if self._worker_settings.early_reclaim:
                 self._open_lock_file()
             essential = self._writer, self._monitor, self._poller
-            for component in (*essential, self._announcer, self._cancellations, self._reclaimer, self._postponed):
+            others = self._announcer, self._cancellations, self._reclaimer, self._worker_postponed
+            for component in (*essential, *others):
                 component.start()
             if self._health is not None:
                 self._health.start()
@@ -493,7 +495,7 @@ class Worker:
         for those that a limit, a cooldown or a timed pause holds back, unless they are oversized; a token then needs
         `read:work_item`. Returns False on timeout or if the worker is not running. No workflow lingers meanwhile.
         """
-        with self._lingering.suspended():
+        with self._worker_lingering.suspended():
             return self._await_idle(time.monotonic() + to_secs(timeout_secs), wait_for_limits)
 
     def _await_idle(self, deadline: float, wait_for_limits: bool) -> bool:
@@ -511,9 +513,9 @@ class Worker:
             # An earlier poll may have leased a job since the slots were drained, before or after the count was read.
             is_drained = self._slots.wait_drained(0)
             if not found_jobs and is_drained and self._slots.jobs_leased == jobs_leased:
-                if not self._postponed.is_needed or leased_at_last_pass == jobs_leased:
+                if not self._worker_postponed.is_needed or leased_at_last_pass == jobs_leased:
                     return self._poller.is_alive
-                self._postponed.enqueue()  # poll again regardless, because its thread may have just enqueued a job
+                self._worker_postponed.enqueue()  # poll again regardless: its thread may have just enqueued a job
                 leased_at_last_pass = jobs_leased
         return False
 

@@ -8,6 +8,7 @@ import logging
 import multiprocessing
 import os
 import queue
+import subprocess
 import sys
 import threading
 from contextlib import ExitStack, closing, contextmanager
@@ -186,3 +187,30 @@ def test_fork_of_a_task_process_logs_and_rejects_requests(monkeypatch):
         with Pause().holding(channel._send_lock, running._request_lock):
             assert succeeds_in_fork(use_job)
         assert ours.recv_bytes().endswith(b"fork")
+
+
+RUNS_ON_IMPORT = """
+import importlib, multiprocessing
+from telha_queue import Scope
+from telha_queue.testing import memory_queue
+from telha_queue.worker import Worker, task
+
+assert multiprocessing.parent_process() is None
+
+@task("fork")
+def fork(job):
+    child = multiprocessing.get_context("fork").Process(target=importlib.import_module, args=[__name__])
+    child.start()
+    child.join()
+    print(child.exitcode)
+
+with memory_queue() as queue:
+    queue.enqueue(Scope.named("app"), "fork")
+    Worker(queue, tasks=[fork]).run(until_idle=True)
+"""
+
+
+@pytest.mark.matrix
+def test_fork_does_not_repeat_the_import_that_runs_the_worker(tmp_path):
+    (tmp_path / "service.py").write_text(RUNS_ON_IMPORT)
+    assert subprocess.check_output([sys.executable, "-c", "import service"], cwd=tmp_path, text=True) == "0\n"

@@ -247,3 +247,44 @@ def test_signal_to_the_whole_service_drains_a_job_with_nested_pools(shared_path,
                 os.killpg(worker.pid, signal.SIGKILL)
     with Queue.open(shared_path, shared=True) as queue:
         assert queue.find(job.job_id).state is JobState.COMPLETED
+
+
+JOINS_AT_EXIT = """
+import multiprocessing, os, pathlib, time
+from telha_queue import App
+
+def serve():
+    pathlib.Path("pid").write_text(f"{os.getpid()}\\n")
+    time.sleep(600)
+
+def helpers():
+    yield
+    for each in multiprocessing.active_children():
+        each.join()
+        print(each.exitcode, flush=True)
+
+app = App(PATH, lifespan={"helpers": helpers})
+
+@app.task(process=IS_PROCESS)
+def start():
+    multiprocessing.get_context("fork").Process(target=serve).start()
+"""
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("is_process", [False, True])
+def test_resource_may_wait_for_a_signalled_fork_as_it_closes(shared_path, tmp_path, is_process):
+    (tmp_path / "tasks.py").write_text(f"PATH, IS_PROCESS = {str(shared_path)!r}, {is_process}{JOINS_AT_EXIT}")
+    with Queue.open(shared_path) as queue:
+        queue.enqueue(Scope.named("app"), "start", b"{}")
+    command = [sys.executable, "-m", "telha_queue.cli", "worker", "tasks:app"]
+    with subprocess.Popen(command, cwd=tmp_path, start_new_session=True, stdout=subprocess.PIPE) as worker:
+        try:
+            pid = tmp_path / "pid"
+            wait_until(lambda: pid.exists() and pid.read_text().endswith("\n"), 120)
+            for group in {worker.pid, os.getpgid(int(pid.read_text()))}:
+                os.killpg(group, signal.SIGTERM)
+            assert int(worker.communicate(timeout=TIMEOUT_SECS)[0]) == -signal.SIGTERM
+        finally:
+            with suppress(ProcessLookupError):
+                os.killpg(worker.pid, signal.SIGKILL)

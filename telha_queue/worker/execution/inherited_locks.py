@@ -13,8 +13,9 @@ import sys
 import threading
 from collections.abc import Iterator
 from contextlib import suppress
-from functools import cache
+from functools import cache, partial
 from logging.handlers import QueueHandler
+from typing import Any
 
 from telha_queue._internal.locks import renew
 from telha_queue._internal.platform import after_fork
@@ -23,7 +24,9 @@ from telha_queue._internal.platform import after_fork
 @cache
 def free_locks_in_forks() -> None:
     """Apply this module to all later forks of this process, and to theirs."""
-    for step in (_renew_streams, _renew_log_queues, _renew_resource_tracker, _forget_unfinished_imports):
+    enclosing = {name for name, owner in _importers().items() if owner == threading.get_ident()}
+    forget_imports = partial(_forget_unfinished_imports, enclosing)
+    for step in (_renew_streams, _renew_log_queues, _renew_resource_tracker, forget_imports):
         after_fork(step)
 
 
@@ -60,14 +63,24 @@ def _renew_resource_tracker() -> None:
     renew(getattr(tracker, "_lock", None))
 
 
-def _forget_unfinished_imports() -> None:
+def _import_locks() -> dict[str, Any]:
+    return getattr(sys.modules["_frozen_importlib"], "_module_locks", {})
+
+
+def _importers() -> dict[str, int | None]:
+    """Return the thread that is importing each module."""
+    return {name: getattr(reference(), "owner", None) for name, reference in _import_locks().copy().items()}
+
+
+def _forget_unfinished_imports(enclosing: set[str]) -> None:
     """Treat the imports of other threads as failed, so that the fork repeats one if it needs the module.
 
-    Codecs, engines and tracing import their libraries on first use, while other handlers run.
+    Codecs, engines and tracing import their libraries on first use, while other handlers run. The `enclosing` modules
+    are kept, because their import has started the worker.
     """
-    locks = getattr(sys.modules["_frozen_importlib"], "_module_locks", {})
-    for name, reference in locks.copy().items():
-        if getattr(reference(), "owner", None) not in (None, threading.get_ident()):
-            del locks[name]
-            if getattr(getattr(sys.modules.get(name), "__spec__", None), "_initializing", False):
+    for name, owner in _importers().items():
+        if owner not in (None, threading.get_ident()):
+            del _import_locks()[name]
+            is_unfinished = getattr(getattr(sys.modules.get(name), "__spec__", None), "_initializing", False)
+            if is_unfinished and name not in enclosing:
                 del sys.modules[name]

@@ -16,6 +16,7 @@ from telha_queue.worker.lifecycle.state import ControlledWorker, Lifecycle
 from telha_queue.worker.monitoring.status import StatusLine
 from telha_queue.worker.processes.memory_limit import MemoryLimit
 from telha_queue.worker.processes.signals import ShutdownSignals
+from telha_queue.worker.processes.stop_notice import StopNotice
 from telha_queue.worker.settings import Settings
 from telha_queue.worker.slots import Slots
 
@@ -37,6 +38,7 @@ class RunLoop:
     slots: Slots
     poller: Poller
     memory: MemoryLimit | None
+    stop_notice: StopNotice = field(default_factory=StopNotice, init=False)
     has_begun: bool = field(default=False, init=False)
     has_run_out: bool = field(default=False, init=False)
     """Whether the loop has ended for lack of jobs, rather than on request."""
@@ -47,7 +49,7 @@ class RunLoop:
         self._check_startup_memory()
         self.has_begun = True
         with (
-            ShutdownSignals(worker.hurry) as signals,
+            ShutdownSignals(worker.hurry, self.stop_notice) as signals,
             closing(StatusLine(worker, self.slots.full_limits)) as status_line,
             selectors.DefaultSelector() as selector,
         ):
@@ -64,7 +66,7 @@ class RunLoop:
             interval_secs = DONE_CHECK_SECS if until_idle or has_max_jobs else _HEALTH_CHECK_SECS
             is_requested = self._watch(selector, signals, status_line, is_idle, interval_secs)
             is_unhealthy = not is_requested and not (self.lifecycle.is_stopped and worker.is_healthy)
-            signals.stop_notice.announce()
+            self.stop_notice.announce()
             is_drained = worker.stop()
         if is_unhealthy:
             return EXIT_UNHEALTHY if worker.refusal is None else EXIT_REJECTED

@@ -23,6 +23,7 @@ from telha_queue.worker.monitoring.announcer import Announcer
 from telha_queue.worker.monitoring.failure_log import FailureLog
 from telha_queue.worker.monitoring.health import HealthServer
 from telha_queue.worker.postponed import PostponedJobs
+from telha_queue.worker.processes.stop_notice import StopNotice
 from telha_queue.worker.slots import Slots
 from telha_queue.worker.task import AnyTask
 
@@ -52,6 +53,7 @@ class StopSequence:
     reclaimer: Reclaimer
     postponed: PostponedJobs
     suspects: Suspects
+    stop_notice: StopNotice
     health: HealthServer | None
     grace_ends_at: float = field(default=0.0, init=False)
     """The monotonic time at which the full grace period ends, even if the worker stops sooner."""
@@ -135,6 +137,7 @@ class StopSequence:
 
     def close_components(self, *, has_leases: bool) -> None:
         """The last step, and the only one for a worker that never started."""
+        self.stop_notice.release()
         self.suspects.close()
         self.cancellations.stop()
         self.postponed.stop()

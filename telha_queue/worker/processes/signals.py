@@ -36,10 +36,10 @@ class ShutdownSignals:
     A forked child gets the previous handlers back, as `restore_in_fork` describes.
     """
 
-    def __init__(self, on_repeat: Callable[[], None] = lambda: None) -> None:
+    def __init__(self, on_repeat: Callable[[], None] = lambda: None, stop_notice: StopNotice | None = None) -> None:
         self.is_received = False
         self.is_repeated = False
-        self.stop_notice = StopNotice()
+        self.stop_notice = stop_notice or StopNotice()
         self._on_repeat = on_repeat
 
     def __enter__(self) -> Self:

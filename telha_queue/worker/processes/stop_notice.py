@@ -12,7 +12,7 @@ _BUFFER_BYTES = 2**20
 
 
 class StopNotice:
-    """A socket that holds a byte once the worker is stopping, and closes when it has stopped or died.
+    """A socket that holds a byte once the worker is stopping, and closes when its handlers have ended or it dies.
 
     Readers only peek, so that all of them see the byte.
     Unlike anonymous shared memory, it can be passed to a task process.
@@ -39,8 +39,13 @@ class StopNotice:
             self._is_announced = True
             self._send()
 
+    def release(self) -> None:
+        """Give the remaining forks the signals that they have postponed. A resource may wait for one as it closes."""
+        if self._sockets is not None:
+            self._sockets[1].close()
+
     def close(self) -> None:
-        """Say that the worker has stopped, upon which its remaining forks get the signals that they have postponed."""
+        """Like `release`, once no new fork needs the reader."""
         for sock in self._sockets or ():
             sock.close()
 
