@@ -41,6 +41,7 @@ _TRANSACTION_STATUS = """
         WHEN id = pg_current_xact_id_if_assigned() THEN 'current'
         ELSE coalesce(pg_xact_status(id), 'unknown')
     END FROM CAST($1::bigint::text AS xid8) id"""
+_HAS_WRITES = "SELECT pg_current_xact_id_if_assigned() IS NOT NULL"
 _ONLY_WRITES = "using() supports enqueue, enqueue_many, enqueue_chained and transaction; use the queue for other calls"
 
 
@@ -86,6 +87,11 @@ class TransactionalQueue(Queue):
         """Return "current" for the connection's transaction, or "committed", "aborted", "in progress" or "unknown"."""
         status: str = self._engine._run(partial(self._read_status, transaction))
         return status
+
+    def _has_writes(self) -> bool:
+        """Whether the connection's transaction has changed or locked a row."""
+        has_writes: bool = self._engine._run(partial(self._database.read, _HAS_WRITES))[0][0]
+        return has_writes
 
     def _status_elsewhere(self, transaction: TransactionId, *, may_wait: bool) -> str | None:
         """Like `_status`, on the queue's own connection. Unless it `may_wait` for one, it may give up with None."""

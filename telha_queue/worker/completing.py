@@ -10,7 +10,8 @@ from functools import partial
 from typing import Any, NamedTuple, Protocol
 
 from telha_queue._internal._worker import Ending
-from telha_queue.errors import InvalidArgument, StorageError, TooBusy
+from telha_queue.engines.interface import TransactionResult
+from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, StorageError, TooBusy
 from telha_queue.facade.buffered_reports import commit_with_reports
 from telha_queue.facade.caller_transaction import CallerTransaction
 from telha_queue.facade.connecting import load_run_using
@@ -18,8 +19,8 @@ from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.transaction import Transaction, WriteSet
 
-OnEnd = Callable[[Ending, JobRecord | None, WriteSet | None, WriteSet | None], None]
-"""Receives the job's new state and record, then the `reports` and `work` of its `Completion`."""
+OnEnd = Callable[[Ending, JobRecord | None, WriteSet | None, WriteSet | None, bool], None]
+"""Receives the job's new state and record, then the `reports`, `work` and `is_atomic` of its `Completion`."""
 
 _ENDED = (
     "the connection's transaction ended inside the block of completing(), so the job cannot commit with its rows; "
@@ -47,6 +48,8 @@ class Completion(NamedTuple):
     """The progress and output that were still buffered, and that the application's transaction may not store."""
     work: WriteSet | None = None
     """The operations of a deferred block."""
+    is_atomic: bool = True
+    """False if the application has committed inside the block."""
     undecided: Undecided | None = None
     output: _Closable | None = None
     """The `OutputWriter` of a handler that has ended. It is closed after the middleware."""
@@ -112,9 +115,12 @@ class CompletingInTransaction(Completing):
     """Writes on the application's connection. Entering checks it, before the block can commit rows on an unusable one.
 
     The end of the block depends on the transaction in which it began. If that is still open, it takes the completion.
-    If it has committed, a retry would repeat its rows, so the completion is deferred to the worker. Otherwise the block
-    raises. None of this waits for a second connection while the application has a transaction open: a pooler may have
-    none to give until that ends. A block that cannot read the status raises too, and the worker asks again.
+    If it has committed, a retry would repeat its rows, so the completion is deferred to the worker. However, a later
+    transaction with uncommitted writes takes it if possible, since a rollback would lose those rows for good. Otherwise
+    the block raises.
+
+    None of this waits for a second connection while the application has a transaction open: a pooler may have none to
+    give until that ends. A block that cannot read the status raises too, and the worker asks again.
 
     The methods that take a view run while the connection is lent to the queue; see `Queue.using`.
     """
@@ -150,7 +156,7 @@ class CompletingInTransaction(Completing):
         self._first = view._join(self._lease)
         self._status: str | None = None
         """That of the first transaction at the end of the block, once it is known."""
-        self._has_transaction = True
+        self._has_transaction, self._has_later_writes = True, False
         self._open(Transaction(self._commit, self._queue._now_us, self._queue._max_payload_bytes))
 
     def _write(self) -> None:
@@ -177,10 +183,10 @@ class CompletingInTransaction(Completing):
 
     def _write_through(self, view: Any) -> None:
         self._view, self._status = view, view._status(self._first)
-        if self._status != "current":
+        self._has_later_writes = self._status == "committed" and view._has_writes()
+        if self._status != "current" and not self._has_later_writes:
             raise InvalidArgument(_ENDED)
         self._block.__exit__(None, None, None)
-        self._on_end(Ending.WRITTEN, self._tx.jobs[0], self._reports, None)
 
     def _ask_elsewhere(self) -> str | None:
         """Read the status on the queue's connection, because the application's is idle, closed or unusable."""
@@ -199,14 +205,28 @@ class CompletingInTransaction(Completing):
         return status == "committed"
 
     def _commit(self, work: WriteSet) -> Any:
-        self._reports = self._buffered_reports()
+        reports = self._buffered_reports()
         if self._status == "current":
-            return commit_with_reports(self._view, work, self._reports)
+            return self._commit_in_transaction(work, reports)
+        if self._has_later_writes:
+            with suppress(JobError):  # such as a full backlog, which the worker handles without repeating the rows
+                return self._commit_in_transaction(work, reports)
         if self._status == "committed":
-            self._on_end(Ending.DEFERRED, None, self._reports, work)
+            self._on_end(Ending.DEFERRED, None, reports, work, False)
         else:
             self._on_undecided(Undecided(work, partial(self._view._read_status, self._first)))
         return None, []  # `Transaction.jobs` then raises that it is not committed
+
+    def _commit_in_transaction(self, work: WriteSet, reports: WriteSet | None) -> TransactionResult:
+        try:
+            changed, stored = commit_with_reports(self._view, work, reports)
+        except PermissionDenied:
+            if reports is None:
+                raise
+            self._queue._commit(reports, False)  # the application's role may have no access to the table of output
+            changed, stored = commit_with_reports(self._view, work, None)
+        self._on_end(Ending.WRITTEN, changed[0], reports, None, self._status == "current")
+        return changed, stored
 
     async def _lend(self, work: Callable[[Queue], None]) -> None:
         # A shared pool could queue the call behind others that wait for its locks. The second thread cancels the first.

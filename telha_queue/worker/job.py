@@ -278,6 +278,8 @@ class Job(JobBase):
         - If that transaction commits inside the block, and the block ends normally, the worker completes the job after
           the handler, whatever else happens in it, and warns once per kind. This is not atomic: a crash before then
           repeats the rows. `tx.jobs` is not available, and a rejected operation of `tx` makes the job dead.
+        - If the block then ends with uncommitted writes, the completion joins those instead, unless it is refused.
+          A rollback thus loses no row, but the retry repeats those that were committed.
         - If a full backlog refuses a job of that `tx`, the completion stores all of its new jobs outside the backlog.
           Those of each scope are enqueued in one write once they all fit, by any worker of that scope that is
           connected to PostgreSQL or has `on_dead`. Keys apply only then; a conflict discards the jobs, and is logged.
@@ -330,8 +332,9 @@ class Job(JobBase):
         record: JobRecord | None,
         reports: WriteSet | None = None,
         work: WriteSet | None = None,
+        is_atomic: bool = True,
     ) -> None:
-        self._completion = Completion(has_value, reports, work)
+        self._completion = Completion(has_value, reports, work, is_atomic)
         self._advance_ending(ending, record)
         if ending is Ending.WRITTEN:  # progress keeps the outcome off the worker's fast path, which would complete it
             self._report_progress(None)

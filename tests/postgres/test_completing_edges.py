@@ -92,6 +92,57 @@ def test_first_transaction_decides(app, postgres, ledger, receipt, caplog, kind,
     assert sum("not atomic" in line for line in warnings(caplog)) == 1
 
 
+@pytest.mark.matrix(keep=["async-asyncpg"])
+@pytest.mark.parametrize("kind", KINDS)
+def test_rollback_of_the_blocks_later_rows_retries_the_job(app, postgres, ledger, caplog, kind):
+    @app.task
+    async def charge() -> None:
+        job = current_job()
+        async with Caller(postgres.dsn, kind) as caller:
+            async with job.completing(using=caller.source):
+                await caller.end("commit")  # as a helper that finds or creates a customer does
+                await caller.begin()
+                await execute(caller, kind, ledger.insert(job.attempt))
+            await caller.end("rollback" if job.attempt == 1 else "commit")
+
+    with app.worker(**NO_REAPER):
+        charge.enqueue().result(TIMEOUT_SECS)
+    assert ledger.amounts() == [2]
+    assert sum("not atomic" in line for line in warnings(caplog)) == 1
+
+
+def test_full_backlog_repeats_neither_transaction_of_a_block(app, connect, ledger, receipt, run):
+    @app.task
+    def charge() -> None:
+        job = current_job()
+        with connect() as connection, job.completing(using=connection) as tx:
+            connection.execute(ledger.insert(1))
+            connection.commit()
+            connection.execute(ledger.insert(2))
+            tx.enqueue_many(job.scope, [receipt.spec(), receipt.spec()])
+
+    app.queue.set_limit("few", kinds="receipt", waiting=1)
+    run(handle := charge.enqueue())
+    assert (handle.record().state, ledger.amounts()) == (JobState.COMPLETED, [1, 2])
+
+
+def test_connections_role_needs_no_access_to_output(app, postgres, postgres_schema, connect, run):
+    role = f"{postgres_schema}_writer"
+    postgres.execute(f"CREATE ROLE {role}")
+    for objects in "SCHEMA", "ALL TABLES IN SCHEMA", "ALL SEQUENCES IN SCHEMA":
+        postgres.execute(f"GRANT ALL ON {objects} {postgres_schema} TO {role}")
+    postgres.execute(f"REVOKE ALL ON {postgres_schema}.data FROM {role}")
+
+    @app.task(output=int)
+    def charge() -> None:
+        with connect(options=f"-c role={role}") as connection, current_job().completing(using=connection):
+            for number in range(3):
+                current_job().emit(number)
+
+    run(handle := charge.enqueue())
+    assert [item.value for item in handle.output()] == [0, 1, 2]
+
+
 def test_swapped_items_store_everything_once_and_warn_once(app, connect, ledger, caplog, run):
     @app.task(output=int)
     def charge(amount: int) -> int:

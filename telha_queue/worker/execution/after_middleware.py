@@ -9,6 +9,7 @@ import logging
 from collections.abc import Sequence
 
 from telha_queue._internal._worker import Ending
+from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.errors import JobError
 from telha_queue.worker.completing import Undecided
 from telha_queue.worker.execution.outcome import Done, Outcome, failure_of
@@ -16,19 +17,25 @@ from telha_queue.worker.job import Job
 
 log = logging.getLogger("telha_queue.worker")
 
+_NOT_ATOMIC = (
+    "job %s (%s): the transaction was committed inside the block of completing(using=...), so the completion is not "
+    "atomic with its rows, and a crash could repeat them; commit after the block"
+)
+
 
 def has_unfinished_block(job: Job) -> bool:
     """Whether `finish_blocks` may have anything to do for a job."""
-    completion = job._completion
-    return completion is not None and (completion.undecided is not None or not job._has_written_outcome)
+    if (completion := job._completion) is None:
+        return False
+    return completion.undecided is not None or not completion.is_atomic or not job._has_written_outcome
 
 
-def finish_blocks(jobs: Sequence[Job], outcomes: Sequence[Outcome]) -> list[Outcome]:
+def finish_blocks(jobs: Sequence[Job], outcomes: Sequence[Outcome], warnings: WarnOnce) -> list[Outcome]:
     """Store the jobs' buffered reports, and defer each block that turns out to have committed. Returns the outcomes."""
-    return [_finish_block(job, outcome) for job, outcome in zip(jobs, outcomes, strict=True)]
+    return [_finish_block(job, outcome, warnings) for job, outcome in zip(jobs, outcomes, strict=True)]
 
 
-def _finish_block(job: Job, outcome: Outcome) -> Outcome:
+def _finish_block(job: Job, outcome: Outcome, warnings: WarnOnce) -> Outcome:
     if (completion := job._completion) is None:
         return outcome
     try:
@@ -40,7 +47,10 @@ def _finish_block(job: Job, outcome: Outcome) -> Outcome:
     job._completion = completion._replace(undecided=None, output=None)  # the writer refers to the job
     job._flush_progress()
     if completion.undecided is not None and _has_committed(job, completion.undecided):
-        job._note_completion(completion.has_value, Ending.DEFERRED, None, completion.reports, completion.undecided.work)
+        work = completion.undecided.work
+        job._note_completion(completion.has_value, Ending.DEFERRED, None, completion.reports, work, is_atomic=False)
+    if not job._completion.is_atomic:
+        warnings.warn(("commit", job.kind), _NOT_ATOMIC, job.job_id, job.kind)
     return outcome
 
 

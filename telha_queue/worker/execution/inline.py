@@ -13,7 +13,6 @@ from datetime import timedelta
 from telha_queue._internal._facade import token
 from telha_queue._internal._worker import Ending
 from telha_queue._internal.skip_locked import skipping_locked
-from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.config import SCHEDULE_KIND
 from telha_queue.engines.lease_status import status_of
 from telha_queue.errors import ConfigError, JobNotFound, LeaseConflict
@@ -172,7 +171,7 @@ def _settle_handled(invoker: Invoker, job: Job, outcome: Outcome) -> JobRecord:
     if job._ending is Ending.DEFERRED:
         log_ignored_error(job, outcome)
         invoker.telemetry.end(job, Done())
-        return skipping_locked(_settle_deferred, job, invoker.warnings)
+        return skipping_locked(_settle_deferred, job)
     if (committed := job._ending_record) is None:
         if job._task.output is not None and job.lost:  # as in a worker, it must not complete late
             outcome = Requeued()
@@ -183,9 +182,9 @@ def _settle_handled(invoker: Invoker, job: Job, outcome: Outcome) -> JobRecord:
     return committed
 
 
-def _settle_deferred(job: Job, warnings: WarnOnce) -> JobRecord:
+def _settle_deferred(job: Job) -> JobRecord:
     try:
-        return complete_deferred(job, warnings)
+        return complete_deferred(job)
     except (LeaseConflict, *REJECTIONS) as error:  # after a conflict, the failure is rejected too
         return _write_outcome(job, rejection_failure(Done(), error))
 

@@ -61,20 +61,20 @@ class Invoker:
         self._loop = loop
         self._boundary = ForkBoundary()
         self.lifespan = Lifespan(hooks, loop)
-        self.warnings = WarnOnce(log)
+        self._warnings = WarnOnce(log)
 
     def call(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         """Run a synchronous handler in the calling thread, and return one outcome per job."""
         if task.limits.batch is not None:
             outcomes = _run_without_loop(self._call_batch(task, jobs), job_context())
-            return finish_blocks(jobs, outcomes)
+            return finish_blocks(jobs, outcomes, self._warnings)
         outcomes = [job_context().run(self._call_single, task, jobs[0])]
-        return outcomes if jobs[0]._completion is None else finish_blocks(jobs, outcomes)
+        return outcomes if jobs[0]._completion is None else finish_blocks(jobs, outcomes, self._warnings)
 
     async def call_async(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         """Like `call`, for an async handler. Cancellation unwinds the middleware and is not propagated."""
         if task.limits.batch is not None:
-            return await _finish_blocks_async(jobs, await self._call_batch(task, jobs))
+            return await _finish_blocks_async(jobs, await self._call_batch(task, jobs), self._warnings)
         [job] = jobs
         current_job.set(job.record)  # no reset needed: the context belongs to this asyncio task and the tasks it starts
         if self._has_hooks:
@@ -92,7 +92,7 @@ class Invoker:
         else:
             self._boundary.check()
             outcomes = [self._outcome(task, job, value)]
-        return outcomes if job._completion is None else await _finish_blocks_async(jobs, outcomes)
+        return outcomes if job._completion is None else await _finish_blocks_async(jobs, outcomes, self._warnings)
 
     def _call_single(self, task: AnyTask, job: Job) -> Outcome:
         current_job.set(job.record)
@@ -231,7 +231,7 @@ class Invoker:
             return DONE
         if job._has_written_outcome:
             if value is not None and job._completion is not None and not job._completion.has_value:
-                self.warnings.warn(("value", task.kind), _IGNORED_VALUE, job.job_id, task.kind)
+                self._warnings.warn(("value", task.kind), _IGNORED_VALUE, job.job_id, task.kind)
             return DONE
         try:
             result = task.encoded(value)
@@ -242,12 +242,12 @@ class Invoker:
         return _NULL if result == _NULL.result else limit_result_size(Done(result), HARD_PAYLOAD_BYTES)
 
 
-async def _finish_blocks_async(jobs: Sequence[Job], outcomes: list[Outcome]) -> list[Outcome]:
+async def _finish_blocks_async(jobs: Sequence[Job], outcomes: list[Outcome], warnings: WarnOnce) -> list[Outcome]:
     """Call `finish_blocks` in a thread, because it may wait for a connection that another coroutine holds."""
     if not any(map(has_unfinished_block, jobs)):
         return outcomes
     try:
-        return await asyncio.to_thread(finish_blocks, jobs, outcomes)
+        return await asyncio.to_thread(finish_blocks, jobs, outcomes, warnings)
     except asyncio.CancelledError:
         return [CANCELLED] * len(jobs)
 

@@ -16,7 +16,6 @@ import logging
 
 from telha_queue._internal._worker import Ending
 from telha_queue._internal.skip_locked import skipping_locked
-from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.engines.optional import has_database
 from telha_queue.errors import (
     BacklogFull,
@@ -41,10 +40,6 @@ log = logging.getLogger("telha_queue.worker")
 _NOT_COMMITTED = Failed(
     "the transaction of completing(using=...) did not commit; commit it before the handler or its middleware ends"
 )
-_NOT_ATOMIC = (
-    "job %s (%s): the transaction was committed inside the block of completing(using=...), so the completion is not "
-    "atomic with its rows, and a crash could repeat them; commit after the block"
-)
 _NO_ROOM = (
     "job %s (%s): the jobs that its block of completing() enqueues are postponed until there is room for all of them; "
     "if they outnumber the limit, raise it: %s"
@@ -56,7 +51,7 @@ def unless_committed(outcome: Outcome) -> Outcome:
     return _NOT_COMMITTED if isinstance(outcome, Done) else outcome
 
 
-def complete_deferred(job: Job, warnings: WarnOnce) -> JobRecord:
+def complete_deferred(job: Job) -> JobRecord:
     """Write the block of a job whose ending is `DEFERRED`.
 
     Raises InvalidArgument if one of its operations is rejected. That fails the job for good, as a rejected result does,
@@ -65,7 +60,6 @@ def complete_deferred(job: Job, warnings: WarnOnce) -> JobRecord:
     completion = job._completion
     assert completion is not None
     assert completion.work is not None
-    warnings.warn(("commit", job.kind), _NOT_ATOMIC, job.job_id, job.kind)
     try:
         record = _commit_or_postpone(job, completion.work, completion.reports)
     except (JobLocked, LeaseConflict, StorageError, TooBusy):

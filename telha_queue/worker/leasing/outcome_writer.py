@@ -23,7 +23,6 @@ from typing import Any
 
 from telha_queue._internal._worker import Ending, set_write_results, split_completions, split_stored
 from telha_queue._internal.skip_locked import LOCKED_RETRY_SECS, skipping_locked
-from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.engines.optional import has_database
 from telha_queue.errors import (
     CorruptionError,
@@ -95,7 +94,6 @@ class OutcomeWriter:
         self._on_batch_done = on_batch_done
         self._on_locked = on_locked
         self._on_answer = on_answer
-        self._warnings = WarnOnce(log)
         self._writing = threading.Lock()
         self._wakeups: SimpleQueue[None] = SimpleQueue()
         self._busy_since = math.inf
@@ -310,7 +308,7 @@ class OutcomeWriter:
     def _complete_deferred(self, jobs: Sequence[RunningJob]) -> None:
         [job] = jobs
         try:
-            job.write_result = complete_deferred(job, self._warnings)
+            job.write_result = complete_deferred(job)
         except LeaseConflict as conflict:  # see `_fail_alone`
             job.write_result = conflict
         self._on_answer()
