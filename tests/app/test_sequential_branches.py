@@ -49,6 +49,33 @@ def test_changed_input_takes_the_step_at_its_position(app):
     assert result_of(app, function) == [1, 2, 3, 4]
 
 
+@pytest.mark.parametrize("fails", [False, True])
+def test_branch_that_overtakes_its_sibling_in_a_replay_never_gets_its_value(app, fails):
+    runs, received = count(), []
+
+    def bill(name, is_down):
+        return fail() if is_down() else name
+
+    async def function(flow):
+        lock, has_billed, run = asyncio.Lock(), asyncio.Event(), next(runs)
+
+        async def branch(name):
+            async with lock:
+                await flow.step("read", str, name)
+            if name == ("a" if run == 1 else "b"):
+                await has_billed.wait()
+            async with lock:
+                value = await flow.step("bill", bill, name, lambda: fails and (name, run) == ("b", 0))
+            received.append((name, value))
+            has_billed.set()
+
+        await asyncio.gather(branch("a"), branch("b"))
+        await flow.sleep("pause", 60)
+
+    result_of(app, function)
+    assert set(received) == {("a", "a"), ("b", "b")}
+
+
 @with_and_without_replay
 def test_branches_that_share_a_lock_may_declare_changes(app, replay):
     async def function(flow):

@@ -11,6 +11,7 @@ from functools import partial
 from itertools import count
 from operator import itemgetter
 from typing import Any, TypeVar
+from weakref import ref
 
 from telha_queue.worker.monitoring import tracing
 from telha_queue.workflows.inputs import Call
@@ -29,6 +30,8 @@ STALL_SECS = 2
 
 _after: ContextVar[int] = ContextVar("telha_after_step", default=0)
 """For `FlowCall.after`. A task inherits it from its creator."""
+_lineage: ContextVar[tuple[ref[asyncio.Task[Any]], ...]] = ContextVar("telha_lineage", default=())
+"""The current branch, and those that had made a call before creating it."""
 
 
 class Branches:
@@ -261,6 +264,7 @@ class Branches:
                 for each in self._replay.raised:
                     each.has_successors = True
             self._tasks.add(task)
+            _lineage.set((*_lineage.get(), ref(task)))
             task.add_done_callback(self._on_branch_ended)
         if (turns := branch_turns.get()) is not None:
             call.turn = turns, turns.count
@@ -316,6 +320,8 @@ class Branches:
         if len(self._calls) > 1:  # another call may have ended the stretch since this one arrived
             replay.begin_stretch()
         call.is_last_branch = len(self._calls) == 1 and not self._has_other_branch(call.task)
+        if call.is_branch:
+            call.has_sibling = any(ref(each) not in _lineage.get() and not each.done() for each in self._tasks)
         call.is_only_step, replay.caller = self._steps_in_progress == 1, call
 
     def _has_other_branch(self, task: asyncio.Task[Any] | None) -> bool:

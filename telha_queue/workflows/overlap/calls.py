@@ -43,6 +43,8 @@ class FlowCall:
     turn: tuple[Turns, int] | None = None
     is_last_branch: bool = False
     """Whether no other call is in progress and no other branch is alive, so far as the flow has seen them."""
+    has_sibling: bool = False
+    """Whether the flow has seen another branch that is still alive, and that has not created this one."""
     step: Step | None = None
     """Set from when the call's function may run until its outcome is stored."""
     span: Any = None

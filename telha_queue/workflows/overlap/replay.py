@@ -44,6 +44,8 @@ class OverlappingReplay(Replay):
         self._begun: set[FlowCall] = set()
         """The calls whose steps have begun, and whose outcomes are not yet recorded."""
         self._highest = 0
+        self._is_reordered = False
+        """Whether a call has taken a step out of turn, after which positions identify no branch's step."""
         self._turn_takers = Callers()
         self._first_round: FirstRound | None = None
         super().__init__(job, checkpoints, **options)
@@ -129,21 +131,25 @@ class OverlappingReplay(Replay):
     def _take_later(self, identity: Identity) -> Step | None:
         """Look past the next step, which may belong to a branch that happened to run alone, and now comes later.
 
-        Outside a stretch, a changed input takes the step at its position, as in any sequential workflow. A later step
-        can have this input by chance, for example if steps modify an argument.
+        Without a sign of other branches, a changed input takes the step at its position, as in any sequential workflow.
+        A later step can have that input by chance, for example if steps modify an argument.
         """
         head, (step_type, name, digest) = self._ahead[0], identity
         has_same_name = (head.type, head.name) == (step_type, name)
         if has_same_name and has_input(head, digest):
             return None
         self._history.read_all()
+        has_branches = self.stretch is not None or self.caller.has_sibling or any(each.overlaps for each in self._ahead)
+        if has_same_name and not has_branches:
+            return None
         for index, step in enumerate(self._ahead):
-            is_movable = step.overlaps or self.stretch is not None or not has_same_name
-            if is_movable and step.ended_at is not None and identity_of(step) == identity:
+            if step.ended_at is not None and identity_of(step) == identity:
                 del self._ahead[index]
                 self._on_set_aside(step)
+                self._is_reordered = True
                 return step
-        if self.stretch is not None:
+        has_failed_later = (failed := self._history.failed) is not None and identity_of(failed) == identity
+        if self.stretch is not None or self._is_reordered or has_failed_later:  # the next step is another call's
             raise self._mismatch(f"reached {step_type} {name!r}{' with another input' if has_same_name else ''}")
         return None
 
