@@ -259,6 +259,9 @@ def serve():
 
 def helpers():
     yield
+    pool.apply(int)
+    pool.close()
+    pool.join()
     for each in multiprocessing.active_children():
         each.join()
         print(each.exitcode, flush=True)
@@ -267,13 +270,15 @@ app = App(PATH, lifespan={"helpers": helpers})
 
 @app.task(process=IS_PROCESS)
 def start():
+    global pool
+    pool = multiprocessing.get_context("fork").Pool(1)
     multiprocessing.get_context("fork").Process(target=serve).start()
 """
 
 
 @pytest.mark.matrix
 @pytest.mark.parametrize("is_process", [False, True])
-def test_resource_may_wait_for_a_signalled_fork_as_it_closes(shared_path, tmp_path, is_process):
+def test_resource_may_close_signalled_forks_or_wait_for_them(shared_path, tmp_path, is_process):
     (tmp_path / "tasks.py").write_text(f"PATH, IS_PROCESS = {str(shared_path)!r}, {is_process}{JOINS_AT_EXIT}")
     with Queue.open(shared_path) as queue:
         queue.enqueue(Scope.named("app"), "start", b"{}")

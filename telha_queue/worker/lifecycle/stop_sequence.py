@@ -137,7 +137,7 @@ class StopSequence:
 
     def close_components(self, *, has_leases: bool) -> None:
         """The last step, and the only one for a worker that never started."""
-        self.stop_notice.release()
+        self.stop_notice.release_soon()
         self.suspects.close()
         self.cancellations.stop()
         self.postponed.stop()

@@ -158,7 +158,7 @@ class ProcessPool:
                 child.request_exit()
             else:
                 child.kill()
-        self.stop_notice.release()
+        self.stop_notice.release_soon()
         deadline = time.monotonic() + CLOSE_TIMEOUT_SECS
         for child in closing:
             child.wait_for_exit(deadline)

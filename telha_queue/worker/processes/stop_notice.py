@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 import socket
+import threading
 from contextlib import suppress
 
 from telha_queue._internal.parent_sockets import close_in_forks
 
+_RELEASE_SECS = 5.0
 _BUFFER_BYTES = 2**20
 """Each fork that postpones a signal leaves a message in the socket. Linux's default has room for fewer than 300."""
 
 
 class StopNotice:
-    """A socket that holds a byte once the worker is stopping, and closes when its handlers have ended or it dies.
+    """A socket that holds a byte once the worker is stopping, and closes when it has stopped or died.
 
     Readers only peek, so that all of them see the byte.
     Unlike anonymous shared memory, it can be passed to a task process.
@@ -21,6 +23,7 @@ class StopNotice:
     def __init__(self) -> None:
         self._is_announced = False
         self._sockets: tuple[socket.socket, socket.socket] | None = None
+        self._timer: threading.Timer | None = None
 
     def reader(self) -> socket.socket:
         """Return the end for the forks, opening it on first use. Calls must not overlap."""
@@ -39,13 +42,22 @@ class StopNotice:
             self._is_announced = True
             self._send()
 
-    def release(self) -> None:
-        """Give the remaining forks the signals that they have postponed. A resource may wait for one as it closes."""
-        if self._sockets is not None:
-            self._sockets[1].close()
+    def release_soon(self) -> None:
+        """Before the resources close, limit how much longer the forks postpone their signals.
+
+        One resource may need its forks alive to close them, as for a `Pool`. Another may wait for a signal to end them.
+        """
+        if self._sockets is not None and self._timer is None:
+            self._timer = threading.Timer(_RELEASE_SECS, self._sockets[1].close)
+            self._timer.daemon = True
+            with suppress(RuntimeError):  # no thread can start during exit
+                self._timer.start()
 
     def close(self) -> None:
-        """Like `release`, once no new fork needs the reader."""
+        """Say that the worker has stopped, upon which its remaining forks get the signals that they have postponed."""
+        if self._timer is not None and self._timer.is_alive():
+            self._timer.cancel()
+            self._timer.join()
         for sock in self._sockets or ():
             sock.close()
 
