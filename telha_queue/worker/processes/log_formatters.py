@@ -14,6 +14,8 @@ from typing import NamedTuple
 
 _MAX_PARTS = 2000
 """Limits the cost of `describe`, which the worker calls for each record."""
+_WORD = re.compile(r"\w+", re.ASCII)
+"""A formatter may escape any other character."""
 _SCALAR_TYPES = (type(None), bool, int, float, str, bytes)
 _PER_PROCESS_TYPES = (threading.local, type(threading.Lock()), type(threading.RLock()))
 _remembered: dict[int, object] = {}
@@ -119,8 +121,8 @@ class Formatted(NamedTuple):
                 return self.text
             finally:
                 unchanged = vars(given).copy()  # a rotating handler formats each record twice
-            hidden = _words(f"{as_sent.msg} {as_sent.exc_text or ''}") - _words(own_text)
-            return own_text if hidden & _words(self.text) else self.text
+            words = set(_WORD.findall(f"{as_sent.msg} {as_sent.exc_text or ''}")) - set(_WORD.findall(own_text))
+            return own_text if any(word in self.text and word not in own_text for word in words) else self.text
 
         vars(handler)["format"] = format_record
         try:
@@ -130,7 +132,3 @@ class Formatted(NamedTuple):
                 vars(handler)["format"] = own_format
             else:
                 del vars(handler)["format"]
-
-
-def _words(text: str) -> set[str]:
-    return set(re.findall(r"\w+", text))
