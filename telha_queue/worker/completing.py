@@ -3,28 +3,36 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ContextDecorator, suppress
 from functools import partial
-from typing import Any, NamedTuple, Protocol
+from typing import Any, NamedTuple, Protocol, TypeVar
 
 from telha_queue._internal._worker import Ending
-from telha_queue.engines.interface import TransactionResult
-from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, StorageError, TooBusy
+from telha_queue.errors import BacklogFull, InvalidArgument, PermissionDenied, StorageError, TooBusy
 from telha_queue.facade.buffered_reports import commit_with_reports
 from telha_queue.facade.caller_transaction import CallerTransaction
 from telha_queue.facade.connecting import load_run_using
+from telha_queue.facade.postponed_blocks import with_jobs_postponed
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.transaction import Transaction, WriteSet
 
+log = logging.getLogger("telha_queue.worker")
+
+T = TypeVar("T")
 OnEnd = Callable[[Ending, JobRecord | None, WriteSet | None, WriteSet | None, bool], None]
 """Receives the job's new state and record, then the `reports`, `work` and `is_atomic` of its `Completion`."""
 
 _ENDED = (
     "the connection's transaction ended inside the block of completing(), so the job cannot commit with its rows; "
     "commit or roll back after the block"
+)
+_NO_ROOM = (
+    "job %s (%s): the jobs that its block of completing() enqueues are postponed until there is room for all of them; "
+    "if they outnumber the limit, raise it: %s"
 )
 
 
@@ -115,12 +123,12 @@ class CompletingInTransaction(Completing):
     """Writes on the application's connection. Entering checks it, before the block can commit rows on an unusable one.
 
     The end of the block depends on the transaction in which it began. If that is still open, it takes the completion.
-    If it has committed, a retry would repeat its rows, so the completion is deferred to the worker. However, a later
-    transaction with uncommitted writes takes it if possible, since a rollback would lose those rows for good. Otherwise
-    the block raises.
+    If it has rolled back, the block raises. If it has committed, a retry would repeat its rows, so the completion is
+    deferred to the worker. However, a later transaction with uncommitted writes takes it, because those could be lost.
 
     None of this waits for a second connection while the application has a transaction open: a pooler may have none to
-    give until that ends. A block that cannot read the status raises too, and the worker asks again.
+    give until that ends. A block that cannot read the status raises too, and the worker asks again. The one exception
+    is the output of a block whose role lacks the documented privileges.
 
     The methods that take a view run while the connection is lent to the queue; see `Queue.using`.
     """
@@ -164,7 +172,7 @@ class CompletingInTransaction(Completing):
             self._require_transaction()
             self._write_through(self._view)
         except Exception as error:  # each driver has its own for a failed transaction
-            if not self._defer(self._status or self._ask_elsewhere(), error):
+            if self._has_later_writes or not self._defer(self._status or self._ask_elsewhere(), error):
                 raise
 
     async def _write_async(self) -> None:
@@ -172,6 +180,8 @@ class CompletingInTransaction(Completing):
             self._require_transaction()
             await self._lend(self._write_through)
         except Exception as error:
+            if self._has_later_writes:
+                raise
             if not self._defer(self._status or await asyncio.to_thread(self._ask_elsewhere), error):
                 raise
 
@@ -197,6 +207,8 @@ class CompletingInTransaction(Completing):
 
     def _defer(self, status: str | None, error: Exception) -> bool:
         """Return whether the first transaction has committed. If it may have, leave the block to the worker."""
+        if self._has_transaction and not CallerTransaction(self._connection).is_open():
+            status = "aborted"  # the connection was cut, and any uncommitted rows are lost
         self._status = status
         if status in ("committed", None):
             self._block.__exit__(None, None, None)
@@ -209,15 +221,14 @@ class CompletingInTransaction(Completing):
         if self._status == "current":
             return self._commit_in_transaction(work, reports)
         if self._has_later_writes:
-            with suppress(JobError):  # such as a full backlog, which the worker handles without repeating the rows
-                return self._commit_in_transaction(work, reports)
-        if self._status == "committed":
+            commit_or_postpone(partial(self._commit_in_transaction, reports=reports), work, self._queue, self._lease)
+        elif self._status == "committed":
             self._on_end(Ending.DEFERRED, None, reports, work, False)
         else:
             self._on_undecided(Undecided(work, partial(self._view._read_status, self._first)))
         return None, []  # `Transaction.jobs` then raises that it is not committed
 
-    def _commit_in_transaction(self, work: WriteSet, reports: WriteSet | None) -> TransactionResult:
+    def _commit_in_transaction(self, work: WriteSet, reports: WriteSet | None) -> Any:
         try:
             changed, stored = commit_with_reports(self._view, work, reports)
         except PermissionDenied:
@@ -237,3 +248,13 @@ class CompletingInTransaction(Completing):
             await run_using(lambda: self._queue, caller, False, lambda: work, in_thread)
         finally:
             threads.shutdown(wait=False)
+
+
+def commit_or_postpone(commit: Callable[[WriteSet], T], work: WriteSet, queue: Queue, job: JobRecord) -> T:
+    """Write a block that has already committed rows. A full backlog must not cause a retry, which would repeat them."""
+    try:
+        return commit(work)
+    except BacklogFull as error:
+        result = commit(with_jobs_postponed(work, job.job_id, queue.now_us()))
+        log.warning(_NO_ROOM, job.job_id, job.kind, error)
+        return result

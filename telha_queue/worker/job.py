@@ -278,13 +278,13 @@ class Job(JobBase):
         - If that transaction commits inside the block, and the block ends normally, the worker completes the job after
           the handler, whatever else happens in it, and warns once per kind. This is not atomic: a crash before then
           repeats the rows. `tx.jobs` is not available, and a rejected operation of `tx` makes the job dead.
-        - If the block then ends with uncommitted writes, the completion joins those instead, unless it is refused.
-          A rollback thus loses no row, but the retry repeats those that were committed.
         - If a full backlog refuses a job of that `tx`, the completion stores all of its new jobs outside the backlog.
           Those of each scope are enqueued in one write once they all fit, by any worker of that scope that is
           connected to PostgreSQL or has `on_dead`. Keys apply only then; a conflict discards the jobs, and is logged.
           A job whose dependency has been purged expires, unless its policy is "proceed" or the dependency is this job.
           An expired job loses its unique key. Each job gets an idempotency key if it has none.
+        - If such a block ends with uncommitted writes in a later transaction, however, the completion joins that
+          one. If it rolls back or is rejected, the attempt fails, and a retry repeats the earlier rows.
         - If a later transaction of the block has failed and a pooler has no free connection, the end of the block
           raises the driver's error. The worker still completes the job if the first one has committed.
         - If it rolls back inside the block, the end of the block raises InvalidArgument.

@@ -111,19 +111,39 @@ def test_rollback_of_the_blocks_later_rows_retries_the_job(app, postgres, ledger
     assert sum("not atomic" in line for line in warnings(caplog)) == 1
 
 
-def test_full_backlog_repeats_neither_transaction_of_a_block(app, connect, ledger, receipt, run):
+@pytest.mark.parametrize("loss", ["lease", "connection"])
+def test_block_raises_if_its_later_rows_cannot_commit_with_the_job(app, postgres, connect, ledger, loss):
     @app.task
     def charge() -> None:
         job = current_job()
-        with connect() as connection, job.completing(using=connection) as tx:
+        with connect() as connection, job.completing(using=connection):
+            connection.commit()
+            connection.execute(ledger.insert(job.attempt))
+            if job.attempt == 1 and loss == "lease":
+                app.queue.fail(job.record, "taken", delay_secs=1)
+            elif job.attempt == 1:
+                postgres.execute(f"SELECT pg_terminate_backend({connection.info.backend_pid}, 10000)")
+
+    with app.worker():
+        charge.enqueue().result(TIMEOUT_SECS)
+    assert ledger.amounts() == [2]
+
+
+@pytest.mark.parametrize(("rollbacks", "amounts"), [(0, [1, 2]), (1, [1, 1, 2])])
+def test_full_backlog_neither_repeats_nor_loses_rows(app, connect, ledger, receipt, run, rollbacks, amounts):
+    @app.task
+    def charge() -> None:
+        job, connection = current_job(), connect()
+        with job.completing(using=connection) as tx:
             connection.execute(ledger.insert(1))
             connection.commit()
             connection.execute(ledger.insert(2))
             tx.enqueue_many(job.scope, [receipt.spec(), receipt.spec()])
+        connection.execute("ROLLBACK" if job.attempt <= rollbacks else "COMMIT")
 
     app.queue.set_limit("few", kinds="receipt", waiting=1)
     run(handle := charge.enqueue())
-    assert (handle.record().state, ledger.amounts()) == (JobState.COMPLETED, [1, 2])
+    assert (handle.record().state, ledger.amounts()) == (JobState.COMPLETED, amounts)
 
 
 def test_connections_role_needs_no_access_to_output(app, postgres, postgres_schema, connect, run):
@@ -140,7 +160,7 @@ def test_connections_role_needs_no_access_to_output(app, postgres, postgres_sche
                 current_job().emit(number)
 
     run(handle := charge.enqueue())
-    assert [item.value for item in handle.output()] == [0, 1, 2]
+    assert (handle.record().state, [item.value for item in handle.output()]) == (JobState.COMPLETED, [0, 1, 2])
 
 
 def test_swapped_items_store_everything_once_and_warn_once(app, connect, ledger, caplog, run):

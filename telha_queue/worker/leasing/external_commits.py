@@ -4,7 +4,8 @@ The worker does not ask whether that transaction has committed, because the answ
 writes the attempt's outcome, which after `Job.completing` is a failure. That write is rejected if the completion has
 committed, succeeds after a rollback, and meets a locked row while the transaction is open.
 
-A transaction that has committed inside the block lacks the completion, which the worker then writes as the outcome.
+A transaction that has committed inside the block lacks the completion, which the worker then writes as the outcome,
+unless a later transaction of the block has taken it.
 
 `pg_xact_status` tells such a commit from a rollback. Buffered progress and output join the completion, because a pooler
 may have no second connection until the transaction ends.
@@ -12,13 +13,12 @@ may have no second connection until the transaction ends.
 
 from __future__ import annotations
 
-import logging
+from functools import partial
 
 from telha_queue._internal._worker import Ending
 from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.engines.optional import has_database
 from telha_queue.errors import (
-    BacklogFull,
     InvalidArgument,
     JobError,
     JobLocked,
@@ -28,21 +28,14 @@ from telha_queue.errors import (
     TooBusy,
 )
 from telha_queue.facade.buffered_reports import commit_with_reports
-from telha_queue.facade.postponed_blocks import with_jobs_postponed
 from telha_queue.job import JobRecord, JobState
-from telha_queue.transaction import WriteSet
+from telha_queue.worker.completing import commit_or_postpone
 from telha_queue.worker.execution.invoker import log_ignored_error
 from telha_queue.worker.execution.outcome import Done, Failed, Outcome, summarize
 from telha_queue.worker.job import Job
 
-log = logging.getLogger("telha_queue.worker")
-
 _NOT_COMMITTED = Failed(
     "the transaction of completing(using=...) did not commit; commit it before the handler or its middleware ends"
-)
-_NO_ROOM = (
-    "job %s (%s): the jobs that its block of completing() enqueues are postponed until there is room for all of them; "
-    "if they outnumber the limit, raise it: %s"
 )
 
 
@@ -60,8 +53,9 @@ def complete_deferred(job: Job) -> JobRecord:
     completion = job._completion
     assert completion is not None
     assert completion.work is not None
+    commit = partial(commit_with_reports, job.queue, reports=completion.reports)
     try:
-        record = _commit_or_postpone(job, completion.work, completion.reports)
+        (record, *_), _ = commit_or_postpone(commit, completion.work, job.queue, job.record)
     except (JobLocked, LeaseConflict, StorageError, TooBusy):
         raise
     except JobError as error:
@@ -70,16 +64,6 @@ def complete_deferred(job: Job) -> JobRecord:
         ) from None
     job._advance_ending(Ending.COMPLETED, record)
     return record
-
-
-def _commit_or_postpone(job: Job, work: WriteSet, reports: WriteSet | None) -> JobRecord:
-    queue = job.queue
-    try:
-        changed, _ = commit_with_reports(queue, work, reports)
-    except BacklogFull as error:
-        changed, _ = commit_with_reports(queue, with_jobs_postponed(work, job.job_id, queue.now_us()), reports)
-        log.warning(_NO_ROOM, job.job_id, job.kind, error)
-    return changed[0]
 
 
 def has_unstored_writes(job: Job) -> bool:
