@@ -28,7 +28,8 @@ def fail():
     raise Retry("down")
 
 
-def test_changed_input_takes_the_step_at_its_position(app):
+@pytest.mark.parametrize("others", ["none", "idle sibling", "later gather"])
+def test_changed_input_takes_the_step_at_its_position(app, others):
     numbers = count(1)
 
     def add(buffer):
@@ -41,8 +42,21 @@ def test_changed_input_takes_the_step_at_its_position(app):
         buffer = await flow.step("open", list)
         return [await asyncio.create_task(flow.step("add", add, buffer)) for _ in range(4)]
 
+    async def sibling(flow, turn):
+        if others == "idle sibling":
+            await flow.step("sibling", int)
+        await turn.wait()
+        await turn.wait()
+
     async def function(flow):
-        values = await asyncio.create_task(body(flow))
+        turn = asyncio.Barrier(2)
+        async with asyncio.TaskGroup() as group:
+            group.create_task(sibling(flow, turn))
+            await turn.wait()
+            values = await group.create_task(body(flow))
+            await turn.wait()
+        if others == "later gather":
+            await asyncio.gather(flow.step("a", int), flow.step("b", int))
         await flow.sleep("pause", 60)
         return values
 

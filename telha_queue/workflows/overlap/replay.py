@@ -44,8 +44,6 @@ class OverlappingReplay(Replay):
         self._begun: set[FlowCall] = set()
         """The calls whose steps have begun, and whose outcomes are not yet recorded."""
         self._highest = 0
-        self._is_reordered = False
-        """Whether a call has taken a step out of turn, after which positions identify no branch's step."""
         self._turn_takers = Callers()
         self._first_round: FirstRound | None = None
         super().__init__(job, checkpoints, **options)
@@ -129,29 +127,35 @@ class OverlappingReplay(Replay):
         return step
 
     def _take_later(self, identity: Identity) -> Step | None:
-        """Look past the next step, which may belong to a branch that happened to run alone, and now comes later.
-
-        Without a sign of other branches, a changed input takes the step at its position, as in any sequential workflow.
-        A later step can have that input by chance, for example if steps modify an argument.
-        """
+        """Look past the next step, which may belong to a branch that happened to run alone, and now comes later."""
         head, (step_type, name, digest) = self._ahead[0], identity
         has_same_name = (head.type, head.name) == (step_type, name)
         if has_same_name and has_input(head, digest):
             return None
         self._history.read_all()
-        has_branches = self.stretch is not None or self.caller.has_sibling or any(each.overlaps for each in self._ahead)
-        if has_same_name and not has_branches:
-            return None
+        may_overtake = not has_same_name or self._may_overtake(identity)
         for index, step in enumerate(self._ahead):
-            if step.ended_at is not None and identity_of(step) == identity:
+            if (may_overtake or step.overlaps) and step.ended_at is not None and identity_of(step) == identity:
                 del self._ahead[index]
                 self._on_set_aside(step)
-                self._is_reordered = True
                 return step
+        was_overtaken = head.number < self._highest
         has_failed_later = (failed := self._history.failed) is not None and identity_of(failed) == identity
-        if self.stretch is not None or self._is_reordered or has_failed_later:  # the next step is another call's
+        if self.stretch is not None or was_overtaken or (may_overtake and has_failed_later):  # it is another call's
             raise self._mismatch(f"reached {step_type} {name!r}{' with another input' if has_same_name else ''}")
         return None
+
+    def _may_overtake(self, identity: Identity) -> bool:
+        """Whether the next step, which has the caller's name but another input, may be another branch's.
+
+        Otherwise the input has changed, and takes the step at its position, as in any sequential workflow. A later
+        step can have that input by chance: a replay repeats an argument that steps modify, and the attempt's number.
+        """
+        if self.stretch is not None:
+            return True
+        if identity in self._turn_takers or self._order.has_read_attempt:
+            return False
+        return self.caller.has_sibling or any(each.overlaps for each in self._ahead)
 
     def _find(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
         caller, identity = self.caller, (step_type, name, digest)

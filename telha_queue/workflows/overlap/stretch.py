@@ -18,6 +18,9 @@ class Callers:
     def __init__(self) -> None:
         self._last: dict[Identity, tuple[ref[asyncio.Task[Any]], tuple[Turns, int] | None]] = {}
 
+    def __contains__(self, identity: Identity) -> bool:
+        return identity in self._last
+
     def record(self, step: Step, call: FlowCall) -> ref[asyncio.Task[Any]] | None:
         """Record a call, and return the task that made an equal one before, unless this call must come after it."""
         if call.task is None:
