@@ -11,7 +11,7 @@ from functools import partial
 from typing import Any, NamedTuple, Protocol, TypeVar
 
 from telha_queue._internal._worker import Ending
-from telha_queue.errors import BacklogFull, InvalidArgument, PermissionDenied, StorageError, TooBusy
+from telha_queue.errors import BacklogFull, InvalidArgument, PermissionDenied, ServerUnreachable, StorageError, TooBusy
 from telha_queue.facade.buffered_reports import commit_with_reports
 from telha_queue.facade.caller_transaction import CallerTransaction
 from telha_queue.facade.connecting import load_run_using
@@ -124,11 +124,11 @@ class CompletingInTransaction(Completing):
 
     The end of the block depends on the transaction in which it began. If that is still open, it takes the completion.
     If it has rolled back, the block raises. If it has committed, a retry would repeat its rows, so the completion is
-    deferred to the worker. However, a later transaction with uncommitted writes takes it, because those could be lost.
+    deferred to the worker. However, it joins any uncommitted writes of a later transaction, which could yet be lost.
 
-    None of this waits for a second connection while the application has a transaction open: a pooler may have none to
-    give until that ends. A block that cannot read the status raises too, and the worker asks again. The one exception
-    is the output of a block whose role lacks the documented privileges.
+    A pooler may have no second connection until the application's transaction ends, so none of this waits for one,
+    except to store output for a role that lacks the documented privileges. A block that cannot read the status raises
+    too, and the worker asks again.
 
     The methods that take a view run while the connection is lent to the queue; see `Queue.using`.
     """
@@ -206,14 +206,13 @@ class CompletingInTransaction(Completing):
         return status
 
     def _defer(self, status: str | None, error: Exception) -> bool:
-        """Return whether the first transaction has committed. If it may have, leave the block to the worker."""
-        if self._has_transaction and not CallerTransaction(self._connection).is_open():
-            status = "aborted"  # the connection was cut, and any uncommitted rows are lost
+        """Leave the block to the worker if its rows may have committed, and return whether they certainly have."""
         self._status = status
-        if status in ("committed", None):
-            self._block.__exit__(None, None, None)
-        else:
+        is_cut = isinstance(error, ServerUnreachable)  # any rows of a later transaction are lost
+        if is_cut or status not in ("committed", None):
             self._block.__exit__(type(error), error, error.__traceback__)
+            return False
+        self._block.__exit__(None, None, None)
         return status == "committed"
 
     def _commit(self, work: WriteSet) -> Any:

@@ -283,11 +283,12 @@ class Job(JobBase):
           connected to PostgreSQL or has `on_dead`. Keys apply only then; a conflict discards the jobs, and is logged.
           A job whose dependency has been purged expires, unless its policy is "proceed" or the dependency is this job.
           An expired job loses its unique key. Each job gets an idempotency key if it has none.
-        - If such a block ends with uncommitted writes in a later transaction, however, the completion joins that
-          one. If it rolls back or is rejected, the attempt fails, and a retry repeats the earlier rows.
+        - However, if such a block ends with uncommitted writes in a later transaction, the completion joins them.
+          `tx.jobs` is still not available. A rollback or a rejected operation then fails the attempt, as does a
+          connection that is lost during any later transaction. A retry repeats the earlier rows.
         - If a later transaction of the block has failed and a pooler has no free connection, the end of the block
           raises the driver's error. The worker still completes the job if the first one has committed.
-        - If it rolls back inside the block, the end of the block raises InvalidArgument.
+        - If the first transaction rolls back inside the block, the end of the block raises InvalidArgument.
         - After a rollback, the attempt fails with the handler's exception, or with a retryable error if there is none.
           The handler may instead repeat the block in a new transaction.
         - Dependents are released once the handler and its middleware have ended, or by a reaper if the worker dies.

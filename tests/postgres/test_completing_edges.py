@@ -112,17 +112,24 @@ def test_rollback_of_the_blocks_later_rows_retries_the_job(app, postgres, ledger
 
 
 @pytest.mark.parametrize("loss", ["lease", "connection"])
-def test_block_raises_if_its_later_rows_cannot_commit_with_the_job(app, postgres, connect, ledger, loss):
+@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.matrix
+def test_block_raises_if_its_later_rows_cannot_commit_with_the_job(app, postgres, ledger, kind, loss):
+    writers = f"pg_locks WHERE relation = '{ledger.name}'::regclass"
+
     @app.task
-    def charge() -> None:
+    async def charge() -> None:
         job = current_job()
-        with connect() as connection, job.completing(using=connection):
-            connection.commit()
-            connection.execute(ledger.insert(job.attempt))
-            if job.attempt == 1 and loss == "lease":
-                app.queue.fail(job.record, "taken", delay_secs=1)
-            elif job.attempt == 1:
-                postgres.execute(f"SELECT pg_terminate_backend({connection.info.backend_pid}, 10000)")
+        async with Caller(postgres.dsn, kind) as caller:
+            async with job.completing(using=caller.source):
+                await caller.end("commit")
+                await caller.begin()
+                await execute(caller, kind, ledger.insert(job.attempt))
+                if job.attempt == 1 and loss == "lease":
+                    app.queue.fail(job.record, "taken", delay_secs=1)
+                elif job.attempt == 1:
+                    postgres.execute(f"SELECT pg_terminate_backend(pid, 10000) FROM {writers}")
+            await caller.end("commit")
 
     with app.worker():
         charge.enqueue().result(TIMEOUT_SECS)

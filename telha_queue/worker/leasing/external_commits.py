@@ -71,10 +71,12 @@ def has_unstored_writes(job: Job) -> bool:
     return (completion := job._completion) is not None and (completion.reports or completion.work) is not None
 
 
-def store_reports(job: Job) -> None:
-    """Before a failure, write the progress and output that were lost with the job's completion, if any."""
-    if job._completion is not None and job._completion.reports is not None:
-        job.queue._commit(job._completion.reports, False)
+def store_reports(job: Job) -> bool:
+    """Before a failure, write the progress and output that were lost with the job's completion. False if none."""
+    if job._completion is None or job._completion.reports is None:
+        return False
+    job.queue._commit(job._completion.reports, False)
+    return True
 
 
 def adopt_completion(job: Job, outcome: Outcome, rejection: object) -> bool:

@@ -299,7 +299,8 @@ class OutcomeWriter:
     def _fail_alone(self, jobs: Sequence[RunningJob]) -> None:
         [job] = jobs
         try:
-            store_reports(job)
+            if store_reports(job):  # so the row is not locked, but an older update may still be on its way to it
+                job._progress_throttle().flush()
             job.write_result = store_failure(self._queue, job.task.limits.on_dead, to_failure(job, job.outcome))
         except LeaseConflict as conflict:  # as a result, so that `_write` can tell whether an earlier try has applied
             job.write_result = conflict
