@@ -77,15 +77,17 @@ def test_formatter_that_cannot_be_read_whole_has_no_description(value):
     assert describe(holding(value)) is None
 
 
-SECRET = "hunter2"
+SECRETS = "hunter2", "山田"
 
 
 class Hiding(logging.Formatter):
     def format(self, record):
-        return super().format(record).replace(SECRET, "***")
+        return re.sub("|".join(SECRETS), "***", super().format(record))
 
 
-@pytest.mark.parametrize(("key", "line"), [("public", "task key=public"), (SECRET, "worker key=***")])
+@pytest.mark.parametrize(
+    ("key", "line"), [("public", "task key=public"), *((each, "worker key=***") for each in SECRETS)]
+)
 def test_tasks_text_is_used_unless_it_shows_what_the_worker_hides(tmp_path, key, line):
     handler = RotatingFileHandler(tmp_path / "log", maxBytes=1000)
     handler.setFormatter(formatter := Hiding("%(asctime)s %(message)s", "worker"))

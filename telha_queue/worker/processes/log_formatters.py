@@ -14,8 +14,8 @@ from typing import NamedTuple
 
 _MAX_PARTS = 2000
 """Limits the cost of `describe`, which the worker calls for each record."""
-_WORD = re.compile(r"\w+", re.ASCII)
-"""A formatter may escape any other character."""
+_WORD = re.compile(r"(?a:\w+)|[^\W\x00-\x7f]+")
+"""ASCII letters are matched apart from others, which a formatter may escape."""
 _SCALAR_TYPES = (type(None), bool, int, float, str, bytes)
 _PER_PROCESS_TYPES = (threading.local, type(threading.Lock()), type(threading.RLock()))
 _remembered: dict[int, object] = {}

@@ -14,7 +14,7 @@ _BUFFER_BYTES = 2**20
 
 
 class StopNotice:
-    """A socket that holds a byte once the worker is stopping, and closes when it has stopped or died.
+    """A socket that holds a byte once the worker is stopping, and closes soon after it has drained, or when it dies.
 
     Readers only peek, so that all of them see the byte.
     Unlike anonymous shared memory, it can be passed to a task process.
