@@ -35,4 +35,4 @@ def by_slots(rates: dict[str, list[int]], slots: list[str]) -> list[str]:
     if not all(each in rates for each in slots):
         return ["not measured"] * len(slots)
     medians = [median(rates[each]) for each in slots]
-    return [text.compared(rate, rate / medians[0]) for rate in medians]
+    return [f"{rate:,.0f} ({rate / medians[0]:.2f}x)" for rate in medians]

@@ -70,7 +70,7 @@ def _type(file: Path) -> str:
 def run(folder: Path, secs: int, rate: float, config: QueueConfig) -> Iterator[Counter[str]]:
     """Serve a worker and a producer, and yield the samples."""
     path, log, module = folder / "queue", folder / "producer.log", "bench.soak.application"
-    modules = os.environ.get("PYTHONPATH", ROOT)  # --python has set it, to hide the checkout's package
+    modules = os.environ.get("PYTHONPATH", ROOT)  # --python may have set it, to hide the checkout's package
     python = ["env", f"PYTHONPATH={modules}", f"BENCH_QUEUE={path}", sys.executable, "-m"]
     with take_over(path, config) as queue, contextlib.ExitStack() as stack:
         service = Service(queue, os.fspath(path))
