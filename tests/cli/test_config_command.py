@@ -56,8 +56,10 @@ def test_retention_of_completed_jobs_beside_copy_export_and_import(telha, path, 
     with connect(postgres_url) as queue:
         first = queue.enqueue(Scope.SYSTEM, "first")
         second = queue.enqueue(Scope.SYSTEM, "second", depends_on=[first])
-        queue.complete(queue.lease_next(Scope.SYSTEM, worker_id="w"))
-        wait_until(lambda: queue.reap_expired().purged)
+        queue.enqueue(Scope.SYSTEM, "unrelated")
+        queue.complete_many(queue.lease_many(Scope.SYSTEM, 2, worker_id="w"))
+        assert wait_until(lambda: queue.reap_expired().purged) == 1  # the dependent still needs the first
+        queue.purge(Scope.SYSTEM, [first.job_id])
         export = telha("jobs", "export", "--server", postgres_url)
         assert telha("jobs", "enqueue", "--jsonl", "-", stdin=export.stdout.encode()).exit_code == 0
     with Queue.open(path, shared=True) as queue:
