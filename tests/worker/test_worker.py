@@ -166,12 +166,16 @@ def test_coroutines_run_concurrently_on_one_loop(queue, start_worker, wait_until
 
 def test_worker_and_task_concurrency_limits(queue, start_worker, wait_until):
     lock, running, peak = threading.Lock(), {"a": 0, "b": 0}, {"a": 0, "b": 0, "all": 0}
+    was_full = threading.Event()
 
     def busy(job: Job) -> None:
         with lock:
             running[job.kind] += 1
             peak[job.kind] = max(peak[job.kind], running[job.kind])
             peak["all"] = max(peak["all"], sum(running.values()))
+            if peak["all"] >= 6:
+                was_full.set()
+        was_full.wait(1)  # on a busy machine, the first handlers could end before the last slot's thread starts
         threading.Event().wait(0.002)
         with lock:
             running[job.kind] -= 1
