@@ -14,7 +14,8 @@ export PATH=$PWD/.venv/bin:$PATH PYTHONPATH=$work/source:$work/packages:$PWD
 if [[ ! -e $work/done ]]; then
     rm -rf "$work" && mkdir -p "$work/source"
     python -m pip download -qq --no-deps --no-binary celery --dest "$work" "celery==$version"
-    python -m pip install -qq --no-deps --target "$work/packages" redis pytest-rerunfailures tblib
+    # redis needs async-timeout before Python 3.11.3, as on Debian 12.
+    python -m pip install -qq --no-deps --target "$work/packages" redis async-timeout pytest-rerunfailures tblib
     tar -xf "$work"/celery-*.tar.gz -C "$work/source" --strip-components=1
     # Run the tests that skip every backend but Redis.
     sed -Ei "s/if not [a-z_.]*(result_backend|url)\.startswith\(+['\"]redis.*:$/if False:/" "$work"/source/t/integration/*.py
