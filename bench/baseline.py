@@ -9,6 +9,7 @@ import subprocess
 import sys
 import sysconfig
 import tempfile
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -35,6 +36,7 @@ def executable() -> Path:
     return target
 
 
+@cache
 def _rocksdb_prefix() -> str:
     if prefix := os.environ.get("TELHA_BUNDLED_PREFIX"):
         return prefix
