@@ -27,6 +27,7 @@ cdef extern from "ops/archive.hpp" namespace "telha" nogil:
 
 cdef extern from "ops/owned_rows.hpp" namespace "telha" nogil:
     bint is_uncollected(Store* store, const Row& job, const char* key_data, size_t key_bytes) noexcept
+    bint has_postponed_guard(Store* store, const Row& job) noexcept
 
 cdef extern from "store/cursor.hpp" namespace "telha" nogil:
     bint may_have_rows(Store* store, ColumnFamily family) noexcept
@@ -40,11 +41,12 @@ cdef inline void begin_batch(Store* store, KnownDependents* known) noexcept nogi
 cdef inline bint must_keep(
     Store* store, const Row& row, const RecordView* job, int64_t now_us, KnownDependents* known
 ) noexcept nogil:
-    """Whether a unique key, a dependent or a workflow still needs a finished job."""
+    """Whether a unique key, a dependent, a guard or a workflow still needs a finished job."""
     return (
         _holds_timed_key(store, row, job, now_us)
         or (known.may_exist and _is_outcome_needed(store, job, known))
         or is_needed_dead(store, job, counts_guards=True)
+        or (job.state == DEAD and job.crashes > 0 and has_postponed_guard(store, row))
         or (
             not is_nil(job.idempotency_key)
             and is_uncollected(store, row, job.idempotency_key.data, job.idempotency_key.size)

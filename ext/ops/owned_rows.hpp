@@ -1,4 +1,5 @@
-// The application data that a job owns: the rows of STEPS_FAMILY whose key starts with its scope and id.
+// The application data that concerns a purge: the rows that keep a job, and those that it owns. The latter are the rows
+// of STEPS_FAMILY whose key starts with its scope and id.
 #pragma once
 
 #include <cstdint>
@@ -38,6 +39,17 @@ inline bool is_uncollected(Store* store, const Row& job, const char* key_data, s
   const std::string field = std::string("\"generation\":") + generation;
   if (row.find(field + ',') == std::string::npos && row.find(field + '}') == std::string::npos) return false;
   return !read(outcome).ok() && !read(outcome + "dead").ok();
+}
+
+// Whether a full backlog has postponed a job's guard. Also true if a read fails.
+// Must match `PostponedKey.job_prefix` in telha_queue/model/postponed_rows.py.
+inline bool has_postponed_guard(Store* store, const Row& job) noexcept {
+  std::string prefix = "\017telha.postponed";
+  prefix.append(job.key(), kScopeBytes).append("telha.guard").append(1, '\0').append(job.job_id(), kJobIdBytes);
+  Cursor rows;
+  rows.set_source(ColumnFamily::kData, nullptr);
+  rows.open(store, prefix.data(), prefix.size());
+  return rows.valid() || !rows.status().ok();
 }
 
 // Serves one batch of purged jobs, which must all be locked before the first call.

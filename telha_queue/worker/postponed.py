@@ -144,7 +144,7 @@ class PostponedJobs:
     def _check(self, key: PostponedKey, guard: Guard, without_room: set[Scope]) -> bool:
         """Do a guard's work if its job has ended, or else try to enqueue it. Returns whether its rows were removed.
 
-        It cannot wait for room, because retention keeps a dead job only for a guard that is in the queue.
+        It does not wait for room, because release 0.5.0 keeps a dead job only for a guard that is in the queue.
         """
         try:
             guarded = self._queue.get(guard.scope, guard.job_id)

@@ -305,7 +305,7 @@ def test_payload_too_large_for_a_row_is_read_from_the_dead_job(app, caplog, endi
     assert (f"job {job_id}: could not enqueue its on_dead job: " in caplog.text) == (ending == "purge")
 
 
-def test_crash_that_retention_removes_before_a_refused_guard_is_logged(app, caplog):
+def test_crash_with_a_refused_guard_gets_its_reaction_after_a_long_outage(app):
     task, seen = declare(app, max_attempts=1)
     with app.testing(config=QueueConfig(purge_after_secs=60)) as queue:
         job_id = task.enqueue("bad").job_id
@@ -315,8 +315,7 @@ def test_crash_that_retention_removes_before_a_refused_guard_is_logged(app, capl
         queue.clock.advance(DAY_SECS)
         queue.reap_expired()
         queue.run_due()
-    assert seen == []
-    assert f"job {job_id} was purged before its guard ran" in caplog.text
+    assert [each[2] for each in seen] == [job_id]
 
 
 def run_jobs_command(*arguments, **options):

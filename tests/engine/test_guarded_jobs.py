@@ -4,6 +4,7 @@ import pytest
 
 from telha_queue import JobState, Scope
 from telha_queue.config import GUARD_KIND, WAKE_KIND
+from telha_queue.model.postponed_rows import JOBS_FAMILY, PostponedKey
 
 ACME = Scope.named("acme")
 
@@ -39,6 +40,28 @@ def test_dead_job_stays_while_its_guard_may_run(queue, clock, archive_secs, endi
         clock.advance(1)
         assert queue.reap_expired().purged + queue.reap_expired().purged == 2
     assert queue.fsck().is_clean
+
+
+@pytest.mark.parametrize("archive_secs", [0, 50])
+@pytest.mark.parametrize("count", [1, 40])
+def test_crashed_job_stays_while_its_guard_is_postponed(queue, clock, archive_secs, count):
+    queue.configure(archive_after_secs=archive_secs, purge_after_secs=100, max_attempts=1)
+    _unguarded, *guarded = (job_with_dependents(queue).job_id for _ in range(1 + count))
+    keys = [PostponedKey(ACME, GUARD_KIND, job_id, number).encode() for number, job_id in enumerate(guarded)]
+    with queue.transaction() as tx:
+        for key in keys:
+            tx.put(JOBS_FAMILY, key, b"{}")
+
+    def purged_an_hour_later():
+        clock.advance(3600)
+        return queue.reap_expired().purged
+
+    assert [purged_an_hour_later() for _ in range(3)] == [0, 1, 0]
+    assert {queue.get(ACME, job_id).state for job_id in guarded} == {JobState.DEAD}
+    with queue.transaction() as tx:
+        for key in keys:
+            tx.delete(JOBS_FAMILY, key)
+    assert purged_an_hour_later() == count
 
 
 def test_other_dependents_keep_a_dead_job_and_a_guard_keeps_a_completed_one(queue, clock):

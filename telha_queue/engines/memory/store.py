@@ -166,6 +166,9 @@ class MemoryStore:
     def get_data(self, key: bytes) -> bytes | None:
         return self.data.get(key)
 
+    def has_data(self, prefix: bytes) -> bool:
+        return any(key.startswith(prefix) for key in self.data)
+
     def put_data(self, key: bytes, value: bytes | None) -> None:
         if key.startswith(owned_rows.FAMILY_PREFIX):
             self._owned_keys.setdefault(key[: owned_rows.OWNER_END], set()).add(key)

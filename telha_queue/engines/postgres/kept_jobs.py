@@ -3,6 +3,7 @@
 The scans for jobs to purge resume after the last kept job. The jobs before it are grouped by what keeps them, and a
 pass watches one row or step for each group. That only decides when to read a job; `rules.retention` decides the rest.
 Those that unique keys keep are grouped by the minute in which the key expires, and cost no read until it has.
+Those that postponed guards keep are likewise grouped by the time of their next check.
 The jobs that `purge_completed_after_secs` spares need no group, because the scans for `purge_after_secs` reach them.
 
 Some jobs are purged only once all are read again: those restored from a backup, those that ended in a transaction
@@ -45,7 +46,7 @@ REREAD_SECS_PER_JOB = 0.1
 
 _MINUTE_US = 60_000_000
 _TIMED_JOB = struct.Struct(f"q{ID_BYTES}s")
-"""The end of a unique key's period and the id of its job, packed because a queue may have millions."""
+"""The time of a job's next check and its id, packed because a queue may have millions."""
 
 # The last condition holds while a job is blocked, and so may be waiting for the retry of a dead one.
 _CHANGED_JOBS = f"""

@@ -7,7 +7,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import UUID
 
-from telha_queue._internal._codec import decode_record, encode_record
+from telha_queue._internal._codec import decode_record, encode_record, prefix_successor
 from telha_queue.config import GUARD_KIND, WAKE_KIND
 from telha_queue.engines.postgres.backlogs import LockedBacklogs
 from telha_queue.engines.postgres.database import Database
@@ -67,6 +67,7 @@ _LOCK_KEYS = """
     ORDER BY scope, is_unique, key FOR UPDATE
 """
 DATA_ROW = "SELECT value FROM {schema}.data WHERE key = $1"
+_FIRST_DATA_KEY = "SELECT key FROM {schema}.data WHERE key >= $1 AND key < $2 ORDER BY key LIMIT 1"
 _LOCK_JOBS = "SELECT 1 FROM {schema}.job WHERE id = ANY($1::bytea[]) ORDER BY id FOR NO KEY UPDATE"
 
 
@@ -308,6 +309,9 @@ class WorkingSet:
     def get_data(self, key: bytes) -> bytes | None:
         rows = self._context.database.read(DATA_ROW, (key,))
         return rows[0][0] if rows else None
+
+    def has_data(self, prefix: bytes) -> bool:
+        return bool(self._context.database.read(_FIRST_DATA_KEY, (prefix, prefix_successor(prefix))))
 
     def put_data(self, key: bytes, value: bytes | None) -> None:
         self._write.data[key] = value

@@ -5,21 +5,28 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from functools import cache
 from typing import NamedTuple
+from uuid import UUID
 
-from telha_queue.config import CONTROL_KINDS, QueueConfig
+from telha_queue.config import CONTROL_KINDS, GUARD_KIND, QueueConfig
 from telha_queue.engines.interface import Outcomes
 from telha_queue.engines.rules import dependencies, keys, owned_rows, updates
 from telha_queue.engines.rules.store import JobKey, KeyType, Store, StoredJob, get
 from telha_queue.errors import CorruptRecord, InvalidTransition, JobAwaited, JobError, JobNotFound
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
 from telha_queue.model.key_ownership import owns_unique_key
+from telha_queue.model.postponed_rows import PostponedKey
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import log_event
 from telha_queue.model.workflow_rows import Place, is_uncollected, place_of
+from telha_queue.scope import Scope
 from telha_queue.ticks import TICK_HEADER, is_tick_key
 
 Reason = int | bytes | Place
-"""Why a job is kept: the end of its unique key's period, the id of a dependent, or its place in a workflow."""
+"""Why a job is kept: the time at which to check it again, the id of a dependent, or its place in a workflow."""
+
+_POSTPONED_PREFIX = b"\x0ftelha.postponed"
+"""The stored form of `postponed_rows.JOBS_FAMILY`."""
+_GUARD_RECHECK_US = 60_000_000
 
 
 class Hold(NamedTuple):
@@ -118,8 +125,18 @@ def _reason_to_keep(
     # This ignores `has_dependents`, which a dependent does not set on a job that has finished before it.
     if dependent_id := store.keeping_dependent(job) or dependencies.awaited_by(store, job):
         return dependent_id
+    if _has_postponed_guard(store, job):
+        return now_us + _GUARD_RECHECK_US
     place = place_of(job.fields)
     return place if place is not None and is_uncollected(place, job.scope, read_row) else None
+
+
+def _has_postponed_guard(store: Store, job: StoredJob) -> bool:
+    """Only a crash needs the look-up, because a worker that stores a final failure removes the guard's rows."""
+    if job.fields.state != JobState.DEAD or not job.fields.crashes:
+        return False
+    key = PostponedKey(Scope(job.scope), GUARD_KIND, UUID(bytes=job.fields.job_id))
+    return store.has_data(_POSTPONED_PREFIX + key.job_prefix)
 
 
 def _holds_timed_key(store: Store, job: StoredJob, now_us: int) -> bool:

@@ -105,6 +105,9 @@ class Store(Protocol):
     def get_data(self, key: bytes) -> bytes | None:
         """Return a stored application data row, or None."""
 
+    def has_data(self, prefix: bytes) -> bool:
+        """Whether the key of any stored application data row has this prefix."""
+
     def put_data(self, key: bytes, value: bytes | None) -> None:
         """Write an application data row, or delete it if `value` is None."""
 
