@@ -109,9 +109,9 @@ class TaskOptions(WorkflowOptions, total=False):
     while the job is pending do not count; a failure that leaves no time for a retry does, with the reason "expired".
 
     The job skips each constraint or validator of its arguments that fails with any exception, such as `FilePath` for a
-    deleted file. Types, plain validators and constructors still apply, as in a resumed workflow (see `Flow`), so a
-    failing check in `__post_init__` or `model_post_init` makes it dead. Put such a check in a validator, or annotate
-    that parameter of the `on_dead` task as `dict`.
+    deleted file. If `__post_init__` or `model_post_init` raises, the job gets the object as that method left it. Types
+    still apply, and so does code that builds a value: a plain validator, a model's own `__init__`, and a
+    `__post_init__` with an `InitVar`. To avoid those, annotate that parameter of the `on_dead` task as `dict`.
 
     The job is enqueued in the write of the final failure. To notice a crash, the worker first enqueues a dependent job
     of kind "telha.guard" with a copy of the payload. It does so before the last attempt, before a retry that precedes
@@ -130,8 +130,7 @@ class TaskOptions(WorkflowOptions, total=False):
     - A missing permission is logged. A guard tries five times to enqueue a job that is refused for that reason, and is
       then dead until an operator retries it. Without a guard, that job is lost.
     - Retention and bulk purges keep a dead job until its guard has completed or is purged. A job that is purged by id,
-      or retried and then purged, before its guard runs gets no reaction to a crash. That is logged. Retention does not
-      wait for a guard that is still outside the backlog, so a worker must then run within `purge_after_secs`.
+      or retried and then purged, before its guard runs gets no reaction to a crash. That is logged.
     - Release 0.4.0 adds no guards, runs none and keeps no job for one. A death in its worker counts only if the job
       already has a guard.
     """

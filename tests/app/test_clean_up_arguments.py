@@ -1,10 +1,11 @@
 """Reactions and deferred jobs run even if their arguments would no longer pass validation."""
 
 import json
-from dataclasses import dataclass
+from dataclasses import InitVar, dataclass
 from pathlib import Path
 from typing import Annotated
 
+import pydantic
 import pytest
 from pydantic import AfterValidator, BeforeValidator, FilePath, PositiveInt, WrapValidator
 
@@ -112,7 +113,51 @@ class Checked:
     path: str
 
     def __post_init__(self):
+        self.name = Path(self.path).name
         stat(self.path)
+
+
+@pydantic.dataclasses.dataclass
+class CheckedByPydantic(Checked):
+    pass
+
+
+class CheckedModel(pydantic.BaseModel):
+    path: str
+    parts: list["CheckedModel"] = []
+    _name: str = ""
+    name = property(lambda self: self._name)
+
+    def model_post_init(self, context):
+        self._name = Path(self.path).name
+        stat(self.path)
+
+
+@dataclass
+class Scaled:
+    size: int
+    factor: InitVar[int] = 1
+
+    def __post_init__(self, factor):
+        self.size *= factor
+
+
+@pytest.mark.parametrize("cls", [Checked, CheckedByPydantic, CheckedModel])
+def test_reaction_gets_an_object_whose_post_init_has_failed(app, upload, cls):
+    @app.task
+    def clean_up(files: list[cls | int], scaled: Scaled) -> None:
+        seen.extend((type(each), each.name, scaled.size) for each in files)
+
+    @app.task(max_attempts=1, on_dead=clean_up)
+    def parse(files: list[cls | int], scaled: Scaled) -> None: ...
+
+    seen, paths = [], [upload, upload.parent]
+    arguments = {"files": [{"path": str(each)} for each in paths], "scaled": {"size": 2, "factor": 3}}
+    with app.testing() as queue:
+        queue.enqueue(app.scope, "parse", json.dumps(arguments).encode(), max_attempts=1)
+        upload.unlink()
+        queue.run_due()
+    assert seen == [(cls, each.name, 6) for each in paths]
 
 
 STATS = {
@@ -123,8 +168,8 @@ STATS = {
 }
 
 
-@pytest.mark.parametrize("annotation", [*STATS.values(), Checked], ids=[*STATS, "constructor"])
-def test_reaction_skips_any_error_of_a_validator_but_not_of_a_constructor(app, upload, annotation):
+@pytest.mark.parametrize("annotation", STATS.values(), ids=STATS)
+def test_reaction_skips_any_error_of_a_validator(app, upload, annotation):
     @app.task
     def clean_up(path: annotation) -> None:
         seen.append(path)
@@ -134,11 +179,11 @@ def test_reaction_skips_any_error_of_a_validator_but_not_of_a_constructor(app, u
 
     seen = []
     with app.testing() as queue:
-        parse.enqueue(Checked(str(upload)) if annotation is Checked else str(upload))
+        parse.enqueue(str(upload))
         upload.unlink()
         queue.run_due()
-        assert len(queue.list(state=JobState.DEAD)) == (2 if annotation is Checked else 1)
-    assert seen == ([] if annotation is Checked else [str(upload)])
+        assert len(queue.list(state=JobState.DEAD)) == 1
+    assert seen == [str(upload)]
 
 
 def test_resumed_workflow_does_not_skip_a_validator_that_meets_an_outage(app):

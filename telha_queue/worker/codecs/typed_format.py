@@ -39,6 +39,7 @@ from telha_queue.worker.codecs.typed_schemas import (
     models_in_unions,
     rejecting_on_any_error,
     schema_nodes,
+    with_post_init_as_validator,
     without_checks,
 )
 from telha_queue.worker.codecs.typed_shapes import shape_of
@@ -176,7 +177,7 @@ class TypedFormat:
             raise
 
     def decode_for_clean_up(self, encoded: bytes) -> Any:
-        """Like `decode_accepted`, but also skip a validator that raises another error, such as for a deleted file."""
+        """Like `decode_accepted`, but ignore any error of a validator or `__post_init__`, as for a deleted file."""
         try:
             return self.decode_stored(encoded)
         except Exception:  # pydantic passes on most exceptions of a validator
@@ -190,7 +191,8 @@ class TypedFormat:
 
     @cached_property
     def _clean_up_decoders(self) -> list[Callable[..., Any]]:
-        return self._decoders_without_checks(rejecting_on_any_error(ignoring_unknown_fields(self._schema)))
+        schema = with_post_init_as_validator(ignoring_unknown_fields(self._schema))
+        return self._decoders_without_checks(rejecting_on_any_error(schema))
 
     def _decoders_without_checks(self, known: Any) -> list[Callable[..., Any]]:
         """One for each order of the unions. They disagree if only a waived check could tell two members apart."""

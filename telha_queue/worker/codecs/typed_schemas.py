@@ -123,6 +123,34 @@ def _field_keys(fields: Any) -> Iterator[object]:
             yield path[0] if isinstance(path, list) else path
 
 
+def with_post_init_as_validator(schema: Any) -> Any:
+    """Copy a schema, so that a validator calls each `__post_init__` and `model_post_init`, and can be skipped."""
+
+    def changes(node: dict[Any, Any]) -> dict[str, Any]:
+        if node.get("type") not in ("dataclass", "model") or not node.get("post_init") or _needs_own_init(node):
+            return {}
+        instance = {key: each for key, each in node.items() if key not in ("post_init", "ref")}
+        return {**core_schema.no_info_after_validator_function(_call_post_init, _rewritten(instance, changes))}
+
+    return _rewritten(schema, changes)
+
+
+def _needs_own_init(node: dict[Any, Any]) -> bool:
+    """Whether a class has an `__init__` that calls the hook, or an `InitVar` that only pydantic can pass to it."""
+    if node["type"] == "model":
+        return bool(node.get("custom_init"))
+    *_, arguments = _layers(node, {})
+    return any(field.get("init_only") for field in arguments["fields"])
+
+
+def _call_post_init(instance: Any) -> Any:
+    if isinstance(instance, BaseModel):
+        instance.model_post_init(None)
+    else:
+        instance.__post_init__()
+    return instance
+
+
 def rejecting_on_any_error(schema: Any) -> Any:
     """Copy a schema, so that any exception of a validator rejects the value. Pydantic would abort, even in a union."""
 
