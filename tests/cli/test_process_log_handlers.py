@@ -259,3 +259,43 @@ def test_filtered_handler_formats_in_the_task_unless_the_worker_has_changed_some
         "late": ["r1 7 one", "- text two"],
         "changed": ["r1 7 one", "new - text two"],
     }
+
+
+SECRET_SCRIPT = """
+import contextvars, logging, threading
+from logging.handlers import RotatingFileHandler
+from telha_queue import App
+
+request, local, SECRETS, SECRET_KEYS = contextvars.ContextVar("request", default="-"), threading.local(), [], []
+
+class Redacting(logging.Formatter):
+    def format(self, record):
+        values = ["***" if key in SECRET_KEYS or value in SECRETS else value for key, value in record.data.items()]
+        return " ".join([request.get(), getattr(local, "user", "-"), *values])
+
+handler = RotatingFileHandler("shop.log")
+handler.addFilter(lambda record: True)
+handler.setFormatter(Redacting())
+logging.getLogger("shop").addHandler(handler)
+app = App(PATH)
+
+@app.task(process=True)
+def render():
+    request.set("r1")
+    local.user = "u7"
+    for data in {"key": "public"}, {"key": "hunter2"}, {"pin": "2468"}:
+        logging.getLogger("shop").warning("called", extra={"data": data, "unprinted": "r1"})
+
+if __name__ == "__main__":
+    SECRETS.append("hunter2")
+    SECRET_KEYS.append("pin")
+    with app.worker():
+        render.enqueue().result(60)
+"""
+
+
+@pytest.mark.matrix
+def test_extra_field_that_only_the_worker_redacts_stays_hidden(path, tmp_path):
+    (tmp_path / "tasks.py").write_text(SECRET_SCRIPT.replace("PATH", repr(str(path))))
+    subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
+    assert (tmp_path / "shop.log").read_text().splitlines() == ["r1 u7 public", "- - ***", "- - ***"]

@@ -6,8 +6,9 @@ import hashlib
 import logging
 import re
 import threading
-from collections.abc import Iterator
-from contextvars import ContextVar
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from contextvars import Context, ContextVar
 from itertools import islice
 from types import FunctionType, ModuleType
 from typing import NamedTuple
@@ -16,6 +17,7 @@ _MAX_PARTS = 2000
 """Limits the cost of `describe`, which the worker calls for each record."""
 _WORD = re.compile(r"(?a:\w+)|[^\W\x00-\x7f]+")
 """ASCII letters are matched apart from others, which a formatter may escape."""
+_STANDARD_FIELDS = {*vars(logging.LogRecord("", 0, "", 0, "", (), None)), "message", "asctime"}
 _SCALAR_TYPES = (type(None), bool, int, float, str, bytes)
 _PER_PROCESS_TYPES = (threading.local, type(threading.Lock()), type(threading.RLock()))
 _remembered: dict[int, object] = {}
@@ -92,19 +94,40 @@ def _definition(value: type | FunctionType) -> list[object]:
     return [*name, value.__bases__, {key: each for key, each in vars(value).items() if not key.startswith("__")}]
 
 
+def printed_extra_words(handler: logging.Handler, as_sent: logging.LogRecord) -> list[str]:
+    """Return the words of a record's `extra` fields that a handler prints without the task's objects and context.
+
+    The worker's formatter gets the same input, so it omits one of them only to hide it.
+    """
+    words = _words_of([value for name, value in vars(as_sent).items() if name not in _STANDARD_FIELDS])
+    if words:
+        with suppress(Exception):  # the worker's formatter then fails too
+            text = Context().run(handler.format, as_sent)
+            return [word for word in words if word in text]
+    return []
+
+
+def _words_of(value: object) -> set[str]:
+    if type(value) in (list, dict):
+        return {word for each in _contents(value) for word in _words_of(each)}
+    return set(_WORD.findall(str(value)))
+
+
 class Formatted(NamedTuple):
     """A record's text, and the results of `remember` and `describe` for the worker's formatter that it stands for."""
 
     text: str
     formatter_id: int
     formatter_description: str
+    extra_words: Sequence[str] = ()
+    """See `printed_extra_words`."""
 
     def emit(self, handler: logging.Handler, record: logging.LogRecord, as_sent: logging.LogRecord) -> None:
         """Call the handler's `emit`, which gets the text from `format`. Requires the handler's lock.
 
         The text is not used if the formatter has been replaced or changed by now, or if the record differs from
-        `as_sent`, as when an overridden `emit` redacts it. Nor is it used if it shows a word of the message or
-        traceback that the worker's formatter hides, because that formatter may read its secrets from a global.
+        `as_sent`, as when an overridden `emit` redacts it. Nor is it used if it shows a word of the record that the
+        worker's formatter hides, because that formatter may read its secrets from a global.
         """
         own_format, was_assigned = handler.format, "format" in vars(handler)
         unchanged = vars(as_sent)
@@ -121,7 +144,8 @@ class Formatted(NamedTuple):
                 return self.text
             finally:
                 unchanged = vars(given).copy()  # a rotating handler formats each record twice
-            words = set(_WORD.findall(f"{as_sent.msg} {as_sent.exc_text or ''}")) - set(_WORD.findall(own_text))
+            texts = str(as_sent.msg), as_sent.exc_text or "", as_sent.stack_info or ""
+            words = _words_of([*texts, *self.extra_words]) - _words_of(own_text)
             return own_text if any(word in self.text and word not in own_text for word in words) else self.text
 
         vars(handler)["format"] = format_record

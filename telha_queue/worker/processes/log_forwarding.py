@@ -23,7 +23,7 @@ from uuid import UUID
 
 from telha_queue.worker import root_logger
 from telha_queue.worker.logs import all_loggers, enable_loggers
-from telha_queue.worker.processes.log_formatters import Formatted
+from telha_queue.worker.processes.log_formatters import Formatted, printed_extra_words
 from telha_queue.worker.processes.log_handlers import (
     HandlerSettings,
     Proxy,
@@ -184,7 +184,12 @@ class _Forwarder(logging.Handler):
 
 
 def _proxy(copy: logging.Handler, identity: str, send: Callable[[bytes], None]) -> Proxy:
-    return Proxy(copy, lambda record, formatted: send(_message(record, [], identity, formatted)))
+    def forward(record: logging.LogRecord, formatted: Formatted | None) -> None:
+        if formatted is not None:
+            formatted = formatted._replace(extra_words=printed_extra_words(copy, _decode(*_encode(record))))
+        send(_message(record, [], identity, formatted))
+
+    return Proxy(copy, forward)
 
 
 def _message(
