@@ -213,6 +213,7 @@ class App:
         *,
         retries_before_except: bool = True,
         linger_secs: float | timedelta = 0,
+        unordered_branches: bool = False,
         **options: Unpack[WorkflowOptions],
     ) -> AsyncWorkflow[P, R]: ...
 
@@ -223,6 +224,7 @@ class App:
         *,
         retries_before_except: bool = True,
         linger_secs: float | timedelta = 0,
+        unordered_branches: bool = False,
         **options: Unpack[WorkflowOptions],
     ) -> Workflow[P, R]: ...
 
@@ -233,6 +235,7 @@ class App:
         *,
         retries_before_except: bool = True,
         linger_secs: float | timedelta = 0,
+        unordered_branches: bool = False,
         **options: Unpack[WorkflowOptions],
     ) -> _WorkflowDecorator: ...
 
@@ -242,6 +245,7 @@ class App:
         *,
         retries_before_except: bool = True,
         linger_secs: float | timedelta = 0,
+        unordered_branches: bool = False,
         **options: Any,
     ) -> Any:
         """Declare a durable workflow: a function whose first parameter is a `Flow`, or an `AsyncFlow` if it is async.
@@ -251,6 +255,9 @@ class App:
 
         A step's transient error is retried, and reaches the function only on the last attempt. With
         `retries_before_except=False`, every error reaches it at once, and what the function raises decides the retry.
+
+        With `unordered_branches=True`, every step of a branch counts as overlapping (see `AsyncFlow`), even if it runs
+        alone. Use it if branches can reach their steps in another order in each run, as behind a rate limiter.
 
         With `linger_secs`, up to an hour, `wait`, `wait_any` and `sleep` keep the lease and the slot for that long
         before they suspend the workflow, so a short wait causes no replay.
@@ -271,13 +278,15 @@ class App:
         secs = to_secs(linger_secs)
         if type(secs) not in (int, float) or not 0 <= secs <= _MAX_LINGER_SECS:
             raise ConfigError(f"linger_secs must be from 0 to {_MAX_LINGER_SECS:,}, not {short_repr(linger_secs)}")
-        if not isinstance(retries_before_except, bool):
-            raise ConfigError(f"retries_before_except must be True or False, not {short_repr(retries_before_except)}")
+        flags = {"retries_before_except": retries_before_except, "unordered_branches": unordered_branches}
+        for name, value in flags.items():
+            if not isinstance(value, bool):
+                raise ConfigError(f"{name} must be True or False, not {short_repr(value)}")
         if "on_dead" in options:
             raise ConfigError("a workflow has no option on_dead; use flow.defer to clean up after it")
         if unknown := sorted(options.keys() - WorkflowOptions.__optional_keys__):
             raise ConfigError(f"a workflow has no option {unknown[0]}; for a process or a batch, gather a task")
-        adapt = partial(workflow_handler, retries_before_except=retries_before_except)
+        adapt = partial(workflow_handler, **flags)
         return self._decorator("workflow", kind, options, adapt, (Workflow, AsyncWorkflow), secs)
 
     @property

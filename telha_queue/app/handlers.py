@@ -89,7 +89,9 @@ def call_directly(task: Task[..., Any], function: Callable[..., Any]) -> None:
     vars(task)["run"] = run
 
 
-def workflow_handler(function: Callable[..., Any], *, retries_before_except: bool) -> Callable[..., Any]:
+def workflow_handler(
+    function: Callable[..., Any], *, retries_before_except: bool, unordered_branches: bool
+) -> Callable[..., Any]:
     """Return a handler that takes the job in place of the function's flow."""
     first = next(iter(signature_of(function).parameters.values()), None)
     annotation = Any if first is None or first.annotation is first.empty else first.annotation
@@ -104,7 +106,9 @@ def workflow_handler(function: Callable[..., Any], *, retries_before_except: boo
 
     async def call_async(job: Job, /, **arguments: Any) -> Any:
         _running.set(job)
-        return await run_workflow_async(job, function, arguments, retries_before_except=retries_before_except)
+        return await run_workflow_async(
+            job, function, arguments, retries_before_except=retries_before_except, unordered_branches=unordered_branches
+        )
 
     handler = update_wrapper(call_async if is_async_handler(function) else call, function, updated=())
     if first is None or first.kind not in (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD):
@@ -114,6 +118,8 @@ def workflow_handler(function: Callable[..., Any], *, retries_before_except: boo
             f"workflow {handler.__qualname__} must take its flow first, not {first}; "
             f"add flow: {'AsyncFlow' if is_async_handler(function) else 'Flow'} before it"
         )
+    if unordered_branches and not is_async_handler(function):
+        raise ConfigError(f"workflow {handler.__qualname__} has no branches; unordered_branches needs async def")
     given, other = (AsyncFlow, Flow) if is_async_handler(function) else (Flow, AsyncFlow)
     if hint is other:
         log.warning(

@@ -99,6 +99,8 @@ class Replay:
         """A step that was waiting when a deploy removed it."""
         self._halt: BaseException | None = None
         self._order = InputOrder(job)
+        self._other_remedy = ""
+        """Ends the messages about a call that does not match its step."""
         self._failures = StepFailures(job, retries_before_except=retries_before_except)
         self._checkpoints = checkpoints
         self.defer_counts: Counter[tuple[str, str]] = Counter()
@@ -249,7 +251,7 @@ class Replay:
         if (step.type, step.name) != (step_type, name):
             raise self._mismatch(f"reached {step_type} {name!r}")
         if not has_input(step, digest):
-            _reject_reordering(self._order.displace(step, digest, call))
+            self._reject_reordering(self._order.displace(step, digest, call))
             if self._check is not None or not older_releases.may_be_same_input(step.input, digest):
                 self._report(
                     f"{step_type} {name!r} has a different input than when it was stored as step {step.number}"
@@ -265,7 +267,7 @@ class Replay:
         return step
 
     def _create(self, step_type: str, name: str, digest: str) -> Step:
-        _reject_reordering(self._order.reordering(name, digest))
+        self._reject_reordering(self._order.reordering(name, digest))
         if self._failures.held:
             self.store_errors()
         self._check_replay(f"reached {step_type} {name!r}", digest)
@@ -292,14 +294,18 @@ class Replay:
         step = self._ahead[0]
         return StepMismatch(
             f"the workflow {action}, but its stored step {step.number} is {step.type} {step.name!r}; "
-            "restore the earlier code, or declare the change with flow.added or flow.removed"
+            f"restore the earlier code, or declare the change with flow.added or flow.removed{self._other_remedy}"
         )
+
+    def _reject_reordering(self, problem: str | None) -> None:
+        if problem is not None:
+            raise StepMismatch(f"{problem}, and {DETERMINISM_HINT}{self._other_remedy}")
 
     def _report(self, difference: str) -> None:
         if self._check is not None:
             raise self._check.failure(self.job.job_id, difference)
-        job = self.job
-        self._warnings.warn("input", "workflow %s (%s): %s; %s", job.job_id, job.kind, difference, DETERMINISM_HINT)
+        job, remedy = self.job, DETERMINISM_HINT + self._other_remedy
+        self._warnings.warn("input", "workflow %s (%s): %s; %s", job.job_id, job.kind, difference, remedy)
 
     @property
     def is_checked(self) -> bool:
@@ -609,11 +615,6 @@ class _Halting:
             self._replay.halt(invalid)
         if error is not None:
             self._replay.halt(error)
-
-
-def _reject_reordering(problem: str | None) -> None:
-    if problem is not None:
-        raise StepMismatch(f"{problem}, and {DETERMINISM_HINT}")
 
 
 def _add_callers(reason: BaseException, unwinding: Suspended) -> None:

@@ -53,9 +53,14 @@ def run_workflow(
 
 
 async def run_workflow_async(
-    job: Job, function: Callable[..., Awaitable[R]], arguments: Mapping[str, Any], *, retries_before_except: bool = True
+    job: Job,
+    function: Callable[..., Awaitable[R]],
+    arguments: Mapping[str, Any],
+    *,
+    retries_before_except: bool = True,
+    unordered_branches: bool = False,
 ) -> R | None:
-    """Like `run_workflow`, for an async function."""
+    """Like `run_workflow`, for an async function. `App.workflow` describes the options."""
 
     async def call() -> R:
         token, is_cancelled = _flow.set(flow := _TrackedFlow(replay)), False
@@ -83,7 +88,13 @@ async def run_workflow_async(
             del error  # its traceback refers to this frame
 
     with Checkpoints(job) as checkpoints:
-        begin_run = partial(OverlappingReplay, job, checkpoints, retries_before_except=retries_before_except)
+        begin_run = partial(
+            OverlappingReplay,
+            job,
+            checkpoints,
+            retries_before_except=retries_before_except,
+            unordered_branches=unordered_branches,
+        )
         replay = await asyncio.to_thread(begin_run)
         while True:
             value: R | None = await conclude(*await awaited_outcome(call))

@@ -2,6 +2,7 @@
 
 import asyncio
 import gc
+import random
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -10,16 +11,17 @@ from unittest.mock import AsyncMock, patch
 
 import pytest
 
-from telha_queue import AsyncFlow
-from telha_queue.errors import JobFailed
+from telha_queue import App, AsyncFlow
+from telha_queue.errors import ConfigError, JobFailed
+from telha_queue.testing import run_due
 from telha_queue.worker import Retry
 from tests.polling import TIMEOUT_SECS
 
 with_and_without_replay = pytest.mark.parametrize("replay", [False, True])
 
 
-def result_of(app, function, replay=False):
-    workflow = app.workflow("flow", max_attempts=3)(function)
+def result_of(app, function, replay=False, **options):
+    workflow = app.workflow("flow", max_attempts=3, **options)(function)
     with app.testing(replay=replay):
         return workflow.enqueue().result(3600)
 
@@ -88,6 +90,72 @@ def test_branch_that_overtakes_its_sibling_in_a_replay_never_gets_its_value(app,
 
     result_of(app, function)
     assert set(received) == {("a", "a"), ("b", "b")}
+
+
+def taking_turns(next_order, bill):
+    """Return a workflow whose branches run one step at a time, in an order that each run chooses."""
+
+    async def function(flow):
+        order, changed = next_order(), asyncio.Condition()
+
+        async def branch(name):
+            value = name
+            for _ in range(2):
+                async with changed:
+                    await changed.wait_for(lambda: order[0] == name)
+                    value = await flow.step("bill", bill, value)
+                    del order[0]
+                    changed.notify_all()
+            return value
+
+        async with asyncio.TaskGroup() as group:
+            tasks = [group.create_task(branch(name)) for name in "abc"]
+        await flow.sleep("pause", 60)
+        return [each.result() for each in tasks]
+
+    return function
+
+
+@with_and_without_replay
+@pytest.mark.parametrize("order_seed", range(6))
+def test_unordered_branches_get_their_own_values_in_any_order(app, replay, order_seed):
+    rng, billed = random.Random(order_seed), []
+    inputs = ["a", "a+", "b", "b+", "c", "c+"]
+    down = rng.sample(inputs, 2)
+
+    def bill(value):
+        if value in down:
+            down.remove(value)
+            fail()
+        billed.append(value)
+        return f"{value}+"
+
+    function = taking_turns(lambda: rng.sample("aabbcc", 6), bill)
+    assert result_of(app, function, replay, unordered_branches=True) == ["a++", "b++", "c++"]
+    assert sorted(billed) == inputs
+
+
+def test_branches_in_another_order_name_the_option_that_resumes_them(app, caplog):
+    orders = iter(["abcabc"])
+    function = taking_turns(lambda: [*next(orders, "cbacba")], "{}+".format)
+    workflow = app.workflow("flow", max_attempts=1)(function)
+    with app.testing() as queue:
+        handle = workflow.enqueue()
+        with pytest.raises(JobFailed) as failure:
+            handle.result(3600)
+        assert "unordered_branches=True" in failure.value.error
+        assert "different input" in next(each for each in caplog.messages if "unordered_branches=True" in each)
+        queue.retry(app.scope, handle.job_id)
+        deployed = App("unused")
+        deployed.workflow("flow", unordered_branches=True)(function)
+        run_due(queue, tasks=deployed.tasks, scope=app.scope)
+        assert handle.result(3600) == ["a++", "b++", "c++"]
+
+
+@pytest.mark.parametrize(("value", "message"), [(1, "True or False"), (True, "needs async def")])
+def test_unordered_branches_is_validated(app, value, message):
+    with pytest.raises(ConfigError, match=message):
+        app.workflow("flow", unordered_branches=value)(lambda flow: None)
 
 
 @with_and_without_replay

@@ -271,6 +271,67 @@ def test_error_that_later_branches_have_handled_stays_stored(queue, clock, retur
     assert [tools.count(name) for name in ("pay", "cancel", "ship")] == [1, 1, 2]
 
 
+@together
+@pytest.mark.parametrize("failing", ["step", "code"])
+@pytest.mark.parametrize("in_new_task", [False, True])
+def test_error_that_a_nested_gather_returned_stays_handled(queue, clock, together, failing, in_new_task):
+    tools = Tools(pay=[ValueError()], ship=[KeyError(), KeyError()])
+
+    async def flow_function(flow):
+        is_over = asyncio.Event()
+
+        async def order():
+            paid, _ = await asyncio.gather(tools.chain(flow, "pay"), tools.chain(flow, "hold"), return_exceptions=True)
+            reaction = tools.chain(flow, "cancel" if isinstance(paid, Exception) else "confirm")
+            await (asyncio.create_task(reaction) if in_new_task else reaction)
+            is_over.set()
+
+        async def sibling():
+            await tools.chain(flow, "other")
+            await is_over.wait()
+            return await tools.chain(flow, "ship") if failing == "step" else tools("ship")
+
+        await together(order(), sibling())
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert [tools.count(name) for name in ("pay", "cancel", "confirm", "ship")] == [1, 1, 0, 3]
+
+
+async def _gathered(tasks):
+    return await asyncio.gather(*tasks, return_exceptions=True)
+
+
+async def _waited(tasks):
+    await asyncio.wait(tasks)
+    return [each.exception() for each in tasks]
+
+
+@pytest.mark.parametrize("errors_of", [_gathered, _waited])
+@pytest.mark.parametrize("is_nested", [False, True])
+@pytest.mark.parametrize("raises_own", [False, True])
+def test_late_siblings_do_not_handle_the_errors_that_are_returned(queue, raises_own, is_nested, errors_of):
+    tools = Tools(**{name: [Permanent()] for name in "adg"})
+
+    async def body(flow):
+        semaphore = asyncio.Semaphore(1)
+
+        async def limited(names):
+            async with semaphore:
+                await asyncio.gather(*(tools.chain(flow, name) for name in names))
+
+        tasks = [asyncio.create_task(limited(names)) for names in ("ab", "c", "de", "f", "ghi")]
+        for error in filter(None, await errors_of(tasks)):
+            raise Permanent("some failed") if raises_own else error
+
+    async def flow_function(flow):
+        await (asyncio.create_task(body(flow)) if is_nested else body(flow))
+
+    (run := Run(queue, flow_function)).run()
+    run.retry()
+    run.result()
+    assert sorted(tools) == [*"aabcddefgghi"]
+
+
 def test_retry_runs_a_step_whose_error_gather_returned(queue):
     tools = Tools(bad=[Permanent()])
 

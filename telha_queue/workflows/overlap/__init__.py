@@ -4,8 +4,9 @@ The order of overlapping calls differs between runs, so they are identified by w
 digest. A replay repeats no order of values. It only keeps each error behind the steps that were stored before it.
 
 A *branch* is any asyncio task that calls the flow, other than the workflow's own. A *stretch* begins when two calls are
-in progress at once, and lasts until the workflow's own task makes a call after all branches have ended. Each step of a
-stretch is stored when it ends, with the next number and with `Step.overlaps`.
+in progress at once or, with `unordered_branches`, at any call of a branch. It lasts until the workflow's own task makes
+a call after all branches have ended. Each of its steps is stored when it ends, with the next number and with
+`Step.overlaps`.
 
     branches   on the event loop: when a call may begin, store its step or raise its error
     replay     what `Replay` does differently in a stretch
@@ -13,5 +14,6 @@ stretch is stored when it ends, with the next number and with `Step.overlaps`.
     unused     the stored steps that no call has taken
     output     the live output of steps that run together
     writes     runs the calls that may block in a thread, one at a time
+    awaiters   which task receives a branch's error
     calls      the state of one call
 """

@@ -6,6 +6,7 @@ import asyncio
 import sys
 from asyncio import sleep  # by name, because users' tests patch `asyncio.sleep`
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from contextvars import ContextVar
 from functools import partial
 from itertools import count
@@ -15,6 +16,7 @@ from weakref import ref
 
 from telha_queue.worker.monitoring import tracing
 from telha_queue.workflows.inputs import Call
+from telha_queue.workflows.overlap.awaiters import Awaiter, Awaiters
 from telha_queue.workflows.overlap.calls import FlowCall, RaisedError, branch_position, branch_turns, running_call
 from telha_queue.workflows.overlap.replay import ONE_AT_A_TIME, OverlappingReplay
 from telha_queue.workflows.overlap.writes import Writes
@@ -55,6 +57,7 @@ class Branches:
         self._problem_if_joined: str | None = None
         """A declaration beside the only call in progress is valid unless another call joins that one."""
         self._steps_in_progress = 0
+        self._awaiters = Awaiters()
         self._writer = Writes()
         self._writes = self._writer.pending
         self._orders = count(1)
@@ -117,7 +120,7 @@ class Branches:
             self._replay.raise_stored(step)
         except Exception as error:
             if step.overlaps:
-                self._replay.raised.append(RaisedError(error, call.task))
+                self._on_raised(call, error)
             raise
         finally:
             self._failing.discard(call)
@@ -174,7 +177,7 @@ class Branches:
             self._running.discard(call)
             await self._record_error(call)
             if call.is_branch or self._replay.stretch is not None:
-                self._replay.raised.append(RaisedError(error, call.task))
+                self._on_raised(call, error)
             raise
         except BaseException as error:
             if call.task is not None and not call.task.cancelling():  # a timeout around a step is a mistake
@@ -248,7 +251,7 @@ class Branches:
             raise
         except Exception as error:
             if replay.stretch is not None:
-                replay.raised.append(RaisedError(error, call.task))
+                self._on_raised(call, error)
             raise
         finally:
             self._follow(call)
@@ -260,15 +263,24 @@ class Branches:
         task = asyncio.current_task()
         call = FlowCall(name, digest, task, task is not self._own_task, _after.get(), next(self._orders))
         if task is not None and call.is_branch and task not in self._tasks:
-            if self._replay.raised and not self._calls and not self._has_other_branch(task):
-                for each in self._replay.raised:
-                    each.has_successors = True
-            self._tasks.add(task)
-            _lineage.set((*_lineage.get(), ref(task)))
-            task.add_done_callback(self._on_branch_ended)
+            self._add_branch(task)
         if (turns := branch_turns.get()) is not None:
             call.turn = turns, turns.count
         return call
+
+    def _add_branch(self, task: asyncio.Task[Any]) -> None:
+        if self._replay.raised:
+            is_alone = not self._calls and not self._has_other_branch(task)
+            for each in self._replay.raised:
+                each.on_new_branch(is_alone=is_alone)
+        self._tasks.add(task)
+        _lineage.set((*_lineage.get(), ref(task)))
+        task.add_done_callback(self._on_branch_ended)
+
+    def _on_raised(self, call: FlowCall, error: Exception) -> None:
+        awaiters = self._awaiters.chain(call.task) if call.is_branch else []
+        workflow = None if self._own_task is None else Awaiter.of(self._own_task)
+        self._replay.raised.append(RaisedError(error, call.task, awaiters, workflow))
 
     def _on_branch_ended(self, task: asyncio.Task[Any]) -> None:
         """Reading the exception also keeps asyncio from logging Suspended for a task that is never awaited."""
@@ -319,9 +331,11 @@ class Branches:
             raise Suspended
         if len(self._calls) > 1:  # another call may have ended the stretch since this one arrived
             replay.begin_stretch()
-        call.is_last_branch = len(self._calls) == 1 and not self._has_other_branch(call.task)
+        call.follows_all_branches = len(self._calls) == 1 and self._follows_all_branches()
         if call.is_branch:
             call.has_sibling = any(ref(each) not in _lineage.get() and not each.done() for each in self._tasks)
+            if replay.has_unordered_branches:
+                replay.begin_stretch()
         call.is_only_step, replay.caller = self._steps_in_progress == 1, call
 
     def _has_other_branch(self, task: asyncio.Task[Any] | None) -> bool:
@@ -351,9 +365,13 @@ class Branches:
     # What the flow asks between calls
 
     def note_handling(self) -> None:
-        """A call in an `except` or `finally` block shows that the workflow has handled the block's error."""
+        """A call handles the error of its `except` or `finally` block, and those that its task has received."""
+        replay = self._replay
         if (error := sys.exception()) is not None:
-            self._replay.raised = [each for each in self._replay.raised if not each.is_part_of(error)]
+            replay.raised = [each for each in replay.raised if not each.is_part_of(error)]
+        with suppress(RuntimeError):  # in a thread
+            task = asyncio.current_task()
+            replay.raised = [each for each in replay.raised if not each.was_received_by(task)]
 
     def note_going_on(self) -> None:
         """Like a call of the flow, for an integration whose steps run in other tasks than its caller's."""

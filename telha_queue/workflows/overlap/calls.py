@@ -8,6 +8,7 @@ from contextvars import ContextVar
 from dataclasses import dataclass
 from typing import Any
 
+from telha_queue.workflows.overlap.awaiters import Awaiter
 from telha_queue.workflows.overlap.output import StepItems
 from telha_queue.workflows.steps import Step
 
@@ -41,8 +42,8 @@ class FlowCall:
     is_only_step: bool = False
     """Whether no other call of `AsyncFlow.step` was in progress when it began."""
     turn: tuple[Turns, int] | None = None
-    is_last_branch: bool = False
-    """Whether no other call is in progress and no other branch is alive, so far as the flow has seen them."""
+    follows_all_branches: bool = False
+    """Whether the workflow's own task makes it, and the flow knows of no other call or living branch."""
     has_sibling: bool = False
     """Whether the flow has seen another branch that is still alive, and that has not created this one."""
     step: Step | None = None
@@ -71,12 +72,32 @@ It is the same in a replay, and differs between branches that have taken a step,
 
 @dataclass(slots=True, eq=False)
 class RaisedError:
-    """A step's error that a branch has received. Another branch's next step does not show that it was handled."""
+    """A step's error that a branch has received. A sibling's next step does not show that it was handled."""
 
     error: Exception
     task: asyncio.Task[Any] | None
+    awaiters: list[Awaiter]
+    """Those of its task when it was raised, innermost first."""
+    workflow: Awaiter | None
+    """The workflow's own task at that time."""
     has_successors: bool = False
-    """Whether new branches began after all those beside it had ended, so that their steps may depend on it."""
+    """Whether a branch has begun that may be a reaction to it."""
+
+    @property
+    def receiver(self) -> Awaiter | None:
+        """The task that has it or gets it next, once its own has ended."""
+        if self.task is None or not self.task.done():
+            return None
+        return next((each for each in self.awaiters if not each.task.done()), None)
+
+    def was_received_by(self, task: asyncio.Task[Any] | None) -> bool:
+        """Whether a running task is its receiver, and has thus gone on after it."""
+        return (receiver := self.receiver) is not None and receiver.task is task
+
+    def on_new_branch(self, *, is_alone: bool) -> None:
+        """A branch is no reaction while the receiver still waits. If that is unknown, all others must have ended."""
+        receiver = self.receiver or (self.workflow if is_alone else None)
+        self.has_successors |= receiver is not None and receiver.has_resumed
 
     def is_unhandled(self, ending: Exception, step_errors: Container[int], *, overlaps: bool) -> bool:
         """Whether its step must run again, given the exception with which the workflow fails."""

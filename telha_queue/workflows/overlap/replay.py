@@ -19,6 +19,7 @@ from telha_queue.workflows.replay import InvalidStep, Replay, StepMismatch, Susp
 from telha_queue.workflows.steps import Step
 
 _TELL_APART = "pass the item, or the round of a loop, as an argument of the step, or give the steps different names"
+_UNORDERED = ". If the order of branches varies, declare the workflow with unordered_branches=True"
 _LAST_SIBLING = "last_sibling"
 """In a stored exception: the number of the last error that was raised together with it."""
 ONE_AT_A_TIME = "only flow.step may overlap, so wait in one branch at a time, or make each branch a child workflow"
@@ -30,7 +31,8 @@ class OverlappingReplay(Replay):
     `Branches` makes the calls that may block one at a time.
     """
 
-    def __init__(self, job: Job, checkpoints: Checkpoints, **options: bool) -> None:
+    def __init__(self, job: Job, checkpoints: Checkpoints, *, unordered_branches: bool, **options: bool) -> None:
+        self.has_unordered_branches = unordered_branches
         self.calls: dict[FlowCall, None] = {}
         """Those in progress, in order. Only the event loop changes this."""
         self.caller: FlowCall
@@ -159,6 +161,7 @@ class OverlappingReplay(Replay):
 
     def _find(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
         caller, identity = self.caller, (step_type, name, digest)
+        self._other_remedy = _UNORDERED if caller.is_branch and not self.has_unordered_branches else ""
         self._enter_stretch()
         step = self._take_unused(caller, identity, may_be_open=True)
         if step is None and self._ahead and caller.is_branch:
@@ -186,8 +189,7 @@ class OverlappingReplay(Replay):
         self._last_number = max(self._last_number, self._highest)
         # Unused steps may belong to a task that has yet to start, so only a step that runs alone gives them up.
         may_skip_unused = step_type != "step" or self.has_error or not self.unused
-        follows_all_branches = call.is_last_branch and not call.is_branch
-        if self.stretch is not None and follows_all_branches and may_skip_unused:
+        if self.stretch is not None and call.follows_all_branches and may_skip_unused:
             follows_cancellation, self.raised = self.stretch.has_cancellation, []
             self.store_errors()
             self._end_stretch(self._last_number, action)
