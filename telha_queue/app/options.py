@@ -129,8 +129,8 @@ class TaskOptions(WorkflowOptions, total=False):
       needs `read:work_item`. If that job is purged first, the reaction is lost, and that is logged.
     - A missing permission is logged. A guard tries five times to enqueue a job that is refused for that reason, and is
       then dead until an operator retries it. Without a guard, that job is lost.
-    - Retention and bulk purges keep a dead job until its guard has completed or is purged. A job that is purged by id,
-      or retried and then purged, before its guard runs gets no reaction to a crash. That is logged.
+    - Retention and bulk purges keep a crashed job until its guard has completed or is purged. A job that is purged by
+      id, or retried and then purged, before its guard runs gets no reaction to a crash. That is logged.
     - Release 0.4.0 adds no guards, runs none and keeps no job for one. A death in its worker counts only if the job
       already has a guard.
     """

@@ -1,7 +1,7 @@
 """Reactions and deferred jobs run even if their arguments would no longer pass validation."""
 
 import json
-from dataclasses import InitVar, dataclass
+from dataclasses import InitVar, dataclass, field
 from pathlib import Path
 from typing import Annotated
 
@@ -11,6 +11,7 @@ from pydantic import AfterValidator, BeforeValidator, FilePath, PositiveInt, Wra
 
 from telha_queue import Flow, JobState, current_job
 from telha_queue.worker import JSON
+from telha_queue.worker.codecs.typed_format import TypedFormat
 
 
 @pytest.fixture
@@ -158,6 +159,34 @@ def test_reaction_gets_an_object_whose_post_init_has_failed(app, upload, cls):
         upload.unlink()
         queue.run_due()
     assert seen == [(cls, each.name, 6) for each in paths]
+
+
+@dataclass
+class Remote:
+    path: str
+    bucket: str = "default"
+
+
+@dataclass
+class Measured:
+    path: str
+    size: int = field(init=False)
+
+    def __post_init__(self):
+        self.size = Path(self.path).stat().st_size
+
+
+@dataclass
+class Validated:
+    path: Annotated[str, AfterValidator(stat)]
+
+
+@pytest.mark.parametrize("cls", [Checked, CheckedModel, Measured, Validated])
+def test_deleted_file_does_not_change_the_member_of_a_union(upload, cls):
+    typed, encoded = TypedFormat.of_value(cls | Remote), json.dumps({"path": str(upload)}).encode()
+    before = type(typed.decode(encoded))
+    upload.unlink()
+    assert type(typed.decode_for_clean_up(encoded)) is before is cls
 
 
 STATS = {

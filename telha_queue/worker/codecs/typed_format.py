@@ -37,8 +37,8 @@ from telha_queue.worker.codecs.typed_schemas import (
     ignoring_unknown_fields,
     keeping_unrelated_dicts,
     models_in_unions,
-    rejecting_on_any_error,
     schema_nodes,
+    skipping_broken_validators,
     with_post_init_as_validator,
     without_checks,
 )
@@ -181,8 +181,9 @@ class TypedFormat:
         try:
             return self.decode_stored(encoded)
         except Exception:  # pydantic passes on most exceptions of a validator
-            with suppress(Exception):
-                return _agreed_value(self._clean_up_decoders, encoded)
+            for decoders in self._clean_up_decoders:
+                with suppress(Exception):
+                    return _agreed_value(decoders, encoded)
             raise
 
     @cached_property
@@ -190,9 +191,11 @@ class TypedFormat:
         return self._decoders_without_checks(ignoring_unknown_fields(self._schema))
 
     @cached_property
-    def _clean_up_decoders(self) -> list[Callable[..., Any]]:
-        schema = with_post_init_as_validator(ignoring_unknown_fields(self._schema))
-        return self._decoders_without_checks(rejecting_on_any_error(schema))
+    def _clean_up_decoders(self) -> list[list[Callable[..., Any]]]:
+        """The second list is a last resort: it repeats `__post_init__` for an object that a validator has built."""
+        known = ignoring_unknown_fields(self._schema)
+        schemas = known, with_post_init_as_validator(known)
+        return [self._decoders_without_checks(skipping_broken_validators(each)) for each in schemas]
 
     def _decoders_without_checks(self, known: Any) -> list[Callable[..., Any]]:
         """One for each order of the unions. They disagree if only a waived check could tell two members apart."""
@@ -474,8 +477,18 @@ def _is_float_union(node: dict[Any, Any]) -> bool:
     return node.get("type") == "union" and any(each.get("type") == "float" for each in schema_nodes(node, set()))
 
 
+def _fields_of(value: Any) -> Any:
+    """Reduce objects to their classes and fields, because `==` may fail after an incomplete `__post_init__`."""
+    if isinstance(value, dict):
+        return type(value), {key: _fields_of(each) for key, each in value.items()}
+    if isinstance(value, (list, tuple)):
+        return type(value), [*map(_fields_of, value)]
+    names = getattr(type(value), "__pydantic_fields__", None) or getattr(value, "__dataclass_fields__", None)
+    return (type(value), [_fields_of(getattr(value, name, None)) for name in names]) if names else value
+
+
 def _agreed_value(decoders: list[Callable[..., Any]], encoded: bytes) -> Any:
     value, *alternatives = (decode(encoded) for decode in decoders)
-    if not all(each == value for each in alternatives):
+    if not all(_fields_of(each) == _fields_of(value) or each == value for each in alternatives):
         raise ValueError("only a waived check tells the members of a union apart")
     return value

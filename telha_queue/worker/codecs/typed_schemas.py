@@ -130,6 +130,7 @@ def with_post_init_as_validator(schema: Any) -> Any:
         if node.get("type") not in ("dataclass", "model") or not node.get("post_init") or _needs_own_init(node):
             return {}
         instance = {key: each for key, each in node.items() if key not in ("post_init", "ref")}
+        # The node keeps its `ref`, and also the class's other keys, which pydantic ignores.
         return {**core_schema.no_info_after_validator_function(_call_post_init, _rewritten(instance, changes))}
 
     return _rewritten(schema, changes)
@@ -151,25 +152,29 @@ def _call_post_init(instance: Any) -> Any:
     return instance
 
 
-def rejecting_on_any_error(schema: Any) -> Any:
-    """Copy a schema, so that any exception of a validator rejects the value. Pydantic would abort, even in a union."""
+def skipping_broken_validators(schema: Any) -> Any:
+    """Copy a schema, so that a validator is skipped if it raises an exception at which pydantic would abort.
+
+    That must not count as a rejection, after which a union would choose another member than it once did.
+    """
 
     def changes(node: dict[Any, Any]) -> dict[str, Any]:
         if not _is_check(node):
             return {}
-        return {"function": node["function"] | {"function": _raising_value_error(node["function"]["function"])}}
+        validator = _skipped_if_broken(node["function"]["function"], is_wrap=node["type"] == "function-wrap")
+        return {"function": node["function"] | {"function": validator}}
 
     return _rewritten(schema, changes)
 
 
-def _raising_value_error(validator: Callable[..., Any]) -> Callable[..., Any]:
-    def validate(*arguments: Any) -> Any:
+def _skipped_if_broken(validator: Callable[..., Any], *, is_wrap: bool) -> Callable[..., Any]:
+    def validate(value: Any, *arguments: Any) -> Any:
         try:
-            return validator(*arguments)
-        except (ValueError, PydanticOmit, PydanticUseDefault):  # pydantic acts on these
+            return validator(value, *arguments)
+        except (ValueError, AssertionError, PydanticOmit, PydanticUseDefault):  # pydantic acts on these
             raise
-        except Exception as error:
-            raise ValueError(type(error).__name__) from error
+        except Exception:  # noqa: BLE001  # validators are user code
+            return arguments[0](value) if is_wrap else value
 
     return validate
 
