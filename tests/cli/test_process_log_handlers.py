@@ -262,7 +262,7 @@ def test_filtered_handler_formats_in_the_task_unless_the_worker_has_changed_some
 
 
 SECRET_SCRIPT = """
-import contextvars, logging, threading
+import contextvars, json, logging, threading
 from logging.handlers import RotatingFileHandler
 from telha_queue import App
 
@@ -271,7 +271,7 @@ request, local, SECRETS, SECRET_KEYS = contextvars.ContextVar("request", default
 class Redacting(logging.Formatter):
     def format(self, record):
         values = ["***" if key in SECRET_KEYS or value in SECRETS else value for key, value in record.data.items()]
-        return " ".join([request.get(), getattr(local, "user", "-"), *values])
+        return json.dumps(" ".join([request.get(), getattr(local, "user", "-"), *values]))[1:-1]
 
 handler = RotatingFileHandler("shop.log")
 handler.addFilter(lambda record: True)
@@ -283,11 +283,11 @@ app = App(PATH)
 def render():
     request.set("r1")
     local.user = "u7"
-    for data in {"key": "public"}, {"key": "hunter2"}, {"pin": "2468"}:
-        logging.getLogger("shop").warning("called", extra={"data": data, "unprinted": "r1"})
+    for data in {"key": "public"}, {"key": "山田"}, {"pin": "2468"}:
+        logging.getLogger("shop").warning("called", extra={"data": data, "unprinted": ["r1", 7]}, stack_info=True)
 
 if __name__ == "__main__":
-    SECRETS.append("hunter2")
+    SECRETS.append("山田")
     SECRET_KEYS.append("pin")
     with app.worker():
         render.enqueue().result(60)

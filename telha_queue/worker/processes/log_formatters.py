@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import json
 import logging
 import re
 import threading
@@ -17,7 +18,9 @@ _MAX_PARTS = 2000
 """Limits the cost of `describe`, which the worker calls for each record."""
 _WORD = re.compile(r"(?a:\w+)|[^\W\x00-\x7f]+")
 """ASCII letters are matched apart from others, which a formatter may escape."""
-_STANDARD_FIELDS = {*vars(logging.LogRecord("", 0, "", 0, "", (), None)), "message", "asctime"}
+_MIN_PART_CHARACTERS = 4
+"""A shorter word is too often part of another by chance."""
+_STANDARD_FIELDS = {*vars(logging.LogRecord("", 0, "", 0, "", (), None)), "message", "asctime"} - {"stack_info"}
 _SCALAR_TYPES = (type(None), bool, int, float, str, bytes)
 _PER_PROCESS_TYPES = (threading.local, type(threading.Lock()), type(threading.RLock()))
 _remembered: dict[int, object] = {}
@@ -95,22 +98,26 @@ def _definition(value: type | FunctionType) -> list[object]:
 
 
 def printed_extra_words(handler: logging.Handler, as_sent: logging.LogRecord) -> list[str]:
-    """Return the words of a record's `extra` fields that a handler prints without the task's objects and context.
+    """Return the words of the `extra` fields and stack that a handler prints without the task's context variables.
 
-    The worker's formatter gets the same input, so it omits one of them only to hide it.
+    The worker's formatter gets the same record, so a word that it omits is taken for a secret.
     """
-    words = _words_of([value for name, value in vars(as_sent).items() if name not in _STANDARD_FIELDS])
+    words = _words_of([value for name, value in vars(as_sent).items() if value and name not in _STANDARD_FIELDS])
     if words:
         with suppress(Exception):  # the worker's formatter then fails too
             text = Context().run(handler.format, as_sent)
-            return [word for word in words if word in text]
+            whole = _words_of(text)
+            return [word for word in words if word in whole or (len(word) >= _MIN_PART_CHARACTERS and word in text)]
     return []
 
 
 def _words_of(value: object) -> set[str]:
+    """Return the words in a value, also as JSON escapes them."""
     if type(value) in (list, dict):
         return {word for each in _contents(value) for word in _words_of(each)}
-    return set(_WORD.findall(str(value)))
+    text = str(value)
+    words = set(_WORD.findall(text))
+    return words if text.isascii() else words | {json.dumps(word)[1:-1] for word in words}
 
 
 class Formatted(NamedTuple):
@@ -127,7 +134,8 @@ class Formatted(NamedTuple):
 
         The text is not used if the formatter has been replaced or changed by now, or if the record differs from
         `as_sent`, as when an overridden `emit` redacts it. Nor is it used if it shows a word of the record that the
-        worker's formatter hides, because that formatter may read its secrets from a global.
+        worker's formatter hides, because that formatter may read its secrets from a global. That check cannot
+        cover what only the task has, such as the attributes of an object.
         """
         own_format, was_assigned = handler.format, "format" in vars(handler)
         unchanged = vars(as_sent)
@@ -144,7 +152,7 @@ class Formatted(NamedTuple):
                 return self.text
             finally:
                 unchanged = vars(given).copy()  # a rotating handler formats each record twice
-            texts = str(as_sent.msg), as_sent.exc_text or "", as_sent.stack_info or ""
+            texts = str(as_sent.msg), as_sent.exc_text or ""
             words = _words_of([*texts, *self.extra_words]) - _words_of(own_text)
             return own_text if any(word in self.text and word not in own_text for word in words) else self.text
 
