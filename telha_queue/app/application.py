@@ -257,7 +257,9 @@ class App:
         `retries_before_except=False`, every error reaches it at once, and what the function raises decides the retry.
 
         With `unordered_branches=True`, every step of a branch counts as overlapping (see `AsyncFlow`), even if it runs
-        alone. Use it if branches can reach their steps in another order in each run, as behind a rate limiter.
+        alone. Use it if branches can reach their steps in another order in each run, as behind a rate limiter. Branches
+        then cannot make equal calls, or call `added` or `removed`. A workflow that was among its branches before the
+        option was set may still need `retry(from_step=...)`.
 
         With `linger_secs`, up to an hour, `wait`, `wait_any` and `sleep` keep the lease and the slot for that long
         before they suspend the workflow, so a short wait causes no replay.

@@ -328,8 +328,8 @@ class AsyncFlow(_BaseFlow):
       values in a shared list. Use `first` for a race.
     - An error is raised or retried once no step is running, and no step begins meanwhile. One step must therefore
       never wait for another. A stopping worker likewise stores the running steps first.
-    - An error counts as handled once a step is called in its `except` or `finally` block, by the task that has
-      awaited or gathered its branch, or by the workflow's own task after the branches have ended. Until then, if the
+    - An error counts as handled once a step is called in its `except` or `finally` block, by a task that was awaiting
+      its branch when it was raised, or by the workflow's own task after the branches have ended. Until then, if the
       workflow fails with it, the next attempt runs its step.
     - The attempts are reset once the steps that ran together at the start of an attempt are all stored.
     - The other methods wait until no `step` is in progress, and a suspension stops all branches. Two calls that would

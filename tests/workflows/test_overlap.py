@@ -271,32 +271,6 @@ def test_error_that_later_branches_have_handled_stays_stored(queue, clock, retur
     assert [tools.count(name) for name in ("pay", "cancel", "ship")] == [1, 1, 2]
 
 
-@together
-@pytest.mark.parametrize("failing", ["step", "code"])
-@pytest.mark.parametrize("in_new_task", [False, True])
-def test_error_that_a_nested_gather_returned_stays_handled(queue, clock, together, failing, in_new_task):
-    tools = Tools(pay=[ValueError()], ship=[KeyError(), KeyError()])
-
-    async def flow_function(flow):
-        is_over = asyncio.Event()
-
-        async def order():
-            paid, _ = await asyncio.gather(tools.chain(flow, "pay"), tools.chain(flow, "hold"), return_exceptions=True)
-            reaction = tools.chain(flow, "cancel" if isinstance(paid, Exception) else "confirm")
-            await (asyncio.create_task(reaction) if in_new_task else reaction)
-            is_over.set()
-
-        async def sibling():
-            await tools.chain(flow, "other")
-            await is_over.wait()
-            return await tools.chain(flow, "ship") if failing == "step" else tools("ship")
-
-        await together(order(), sibling())
-
-    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
-    assert [tools.count(name) for name in ("pay", "cancel", "confirm", "ship")] == [1, 1, 0, 3]
-
-
 async def _gathered(tasks):
     return await asyncio.gather(*tasks, return_exceptions=True)
 
@@ -306,7 +280,48 @@ async def _waited(tasks):
     return [each.exception() for each in tasks]
 
 
-@pytest.mark.parametrize("errors_of", [_gathered, _waited])
+async def _shielded(tasks):
+    return await asyncio.shield(_gathered(tasks))
+
+
+async def _timed(tasks):
+    return await asyncio.wait_for(_gathered(tasks), TIMEOUT_SECS)
+
+
+async def _grouped(tasks):
+    return (await in_task_group(_gathered(tasks)))[0]
+
+
+awaiting = pytest.mark.parametrize("errors_of", [_gathered, _waited, _shielded, _timed, _grouped])
+
+
+@awaiting
+@pytest.mark.parametrize("failing", ["step", "code"])
+@pytest.mark.parametrize("in_new_task", [False, True])
+def test_error_that_a_branch_has_collected_stays_handled(queue, clock, errors_of, failing, in_new_task):
+    tools = Tools(pay=[ValueError()], ship=[KeyError(), KeyError()])
+
+    async def flow_function(flow):
+        is_over = asyncio.Event()
+
+        async def order():
+            paid, _ = await errors_of([asyncio.create_task(tools.chain(flow, name)) for name in ("pay", "hold")])
+            reaction = tools.chain(flow, "cancel" if isinstance(paid, Exception) else "confirm")
+            await (asyncio.create_task(reaction) if in_new_task else reaction)
+            is_over.set()
+
+        async def sibling():
+            await tools.chain(flow, "other")
+            await is_over.wait()
+            return await tools.chain(flow, "ship") if failing == "step" else tools("ship")
+
+        await asyncio.gather(order(), sibling())
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert [tools.count(name) for name in ("pay", "cancel", "confirm", "ship")] == [1, 1, 0, 3]
+
+
+@awaiting
 @pytest.mark.parametrize("is_nested", [False, True])
 @pytest.mark.parametrize("raises_own", [False, True])
 def test_late_siblings_do_not_handle_the_errors_that_are_returned(queue, raises_own, is_nested, errors_of):

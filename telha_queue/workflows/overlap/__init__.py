@@ -14,6 +14,7 @@ a call after all branches have ended. Each of its steps is stored when it ends, 
     unused     the stored steps that no call has taken
     output     the live output of steps that run together
     writes     runs the calls that may block in a thread, one at a time
-    awaiters   which task receives a branch's error
+    errors     which errors the workflow has reacted to
+    awaiters   which tasks await a branch
     calls      the state of one call
 """

@@ -1,54 +1,42 @@
-"""Finds the tasks that await another, directly or through `asyncio.gather`, and so receive its error.
+"""Finds the tasks that await another, and so receive its error.
 
 With `return_exceptions=True`, only this distinguishes the task that reacts to an error from a sibling that has waited
-for a semaphore. asyncio has no public interface for this on every supported version, so this module reads two private
-attributes. Without them, it finds no task.
+for a semaphore. asyncio has no public interface for this on every supported version, so this module follows the
+callbacks of futures through private attributes. Without those, it finds no task.
 """
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from contextlib import suppress
+from functools import partial
+from typing import Any
+
+Awaiters = dict[asyncio.Task[Any], object]
+"""Tasks, each with the future that it waits for."""
 
 
-class Awaiter(NamedTuple):
-    """A task, and the future that it was waiting for, if any."""
-
-    task: asyncio.Task[Any]
-    future: object
-
-    @classmethod
-    def of(cls, task: asyncio.Task[Any]) -> Awaiter:
-        return cls(task, getattr(task, "_fut_waiter", None))
-
-    @property
-    def has_resumed(self) -> bool:
-        return self.future is None or Awaiter.of(self.task).future is not self.future
+def awaiters_of(task: asyncio.Task[Any] | None) -> Awaiters:
+    """Return the task that awaits this one, then the task that awaits that one, and so on."""
+    path: list[object] = [task]
+    while found := next((each for each in _notified_by(path[-1]) if _is_pending(each) and each not in path), None):
+        path.append(found)
+    return {each: getattr(each, "_fut_waiter", None) for each in path[1:] if isinstance(each, asyncio.Task)}
 
 
-class Awaiters:
-    """Visits every task of the loop, at most once per iteration, because thousands of steps can fail together."""
-
-    def __init__(self) -> None:
-        self._by_future: dict[object, Awaiter] = {}
-
-    def chain(self, task: asyncio.Task[Any] | None) -> list[Awaiter]:
-        """Return the awaiter of a task, then the awaiter of that one, and so on."""
-        if not self._by_future:
-            for awaiter in map(Awaiter.of, asyncio.all_tasks()):
-                self._by_future.update(dict.fromkeys(_members(awaiter.future), awaiter))
-            asyncio.get_running_loop().call_soon(self._by_future.clear)
-        chain: list[Awaiter] = []
-        while (found := self._by_future.get(task)) is not None and found not in chain:
-            chain.append(found)
-            task = found.task
-        return chain
+def _is_pending(value: object) -> bool:
+    return isinstance(value, asyncio.Future) and not value.done()
 
 
-def _members(future: object) -> Iterator[object]:
-    """Yield a future and, for that of a gather, those that it waits for."""
-    if future is not None:
-        yield future
-    for child in getattr(future, "_children", ()):
-        yield from _members(child)
+def _notified_by(future: object) -> Iterator[object]:
+    """Yield the objects that a future's callbacks refer to."""
+    for callback, _context in getattr(future, "_callbacks", None) or ():
+        owner = getattr(callback, "__self__", None)
+        yield getattr(owner, "_parent_task", owner)  # `TaskGroup`, `await`
+        if isinstance(callback, partial):  # `wait_for`
+            yield from callback.args
+        elif getattr(callback, "__module__", None) == "asyncio.tasks":  # `gather`, `shield` and `wait`
+            for cell in getattr(callback, "__closure__", None) or ():
+                with suppress(ValueError):  # not yet assigned
+                    yield cell.cell_contents

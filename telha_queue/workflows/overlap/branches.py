@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import sys
 from asyncio import sleep  # by name, because users' tests patch `asyncio.sleep`
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterator
 from contextlib import suppress
 from contextvars import ContextVar
 from functools import partial
@@ -16,8 +16,9 @@ from weakref import ref
 
 from telha_queue.worker.monitoring import tracing
 from telha_queue.workflows.inputs import Call
-from telha_queue.workflows.overlap.awaiters import Awaiter, Awaiters
-from telha_queue.workflows.overlap.calls import FlowCall, RaisedError, branch_position, branch_turns, running_call
+from telha_queue.workflows.overlap.awaiters import awaiters_of
+from telha_queue.workflows.overlap.calls import FlowCall, branch_position, branch_turns, running_call
+from telha_queue.workflows.overlap.errors import AwaitedErrors, RaisedError
 from telha_queue.workflows.overlap.replay import ONE_AT_A_TIME, OverlappingReplay
 from telha_queue.workflows.overlap.writes import Writes
 from telha_queue.workflows.replay import InvalidStep, Suspended
@@ -28,7 +29,10 @@ _Sleeper = tuple[int, asyncio.Future[None]]
 """The lowest number is woken first."""
 
 STALL_SECS = 2
-"""How long a replayed error waits, once per run, for earlier steps that no call takes, as after a deploy."""
+"""How long a replayed error waits, once per run, for earlier steps that no call takes.
+
+That happens after a deploy, or if its branch holds a lock that their branches need.
+"""
 
 _after: ContextVar[int] = ContextVar("telha_after_step", default=0)
 """For `FlowCall.after`. A task inherits it from its creator."""
@@ -57,7 +61,7 @@ class Branches:
         self._problem_if_joined: str | None = None
         """A declaration beside the only call in progress is valid unless another call joins that one."""
         self._steps_in_progress = 0
-        self._awaiters = Awaiters()
+        self._awaited = AwaitedErrors()
         self._writer = Writes()
         self._writes = self._writer.pending
         self._orders = count(1)
@@ -270,17 +274,24 @@ class Branches:
 
     def _add_branch(self, task: asyncio.Task[Any]) -> None:
         if self._replay.raised:
-            is_alone = not self._calls and not self._has_other_branch(task)
-            for each in self._replay.raised:
-                each.on_new_branch(is_alone=is_alone)
+            for each in self._errors_followed_by(task):
+                each.has_successors = True
         self._tasks.add(task)
         _lineage.set((*_lineage.get(), ref(task)))
         task.add_done_callback(self._on_branch_ended)
 
+    def _errors_followed_by(self, task: asyncio.Task[Any]) -> Iterator[RaisedError]:
+        """Yield the errors that a new branch's awaiters have received and, if it is alone, those that none awaited."""
+        for awaiter, waits_for in awaiters_of(task).items():
+            yield from self._awaited.take(awaiter, waits_for)
+        if not self._calls and not self._has_other_branch(task):
+            yield from (each for each in self._replay.raised if each.holder is None)
+
     def _on_raised(self, call: FlowCall, error: Exception) -> None:
-        awaiters = self._awaiters.chain(call.task) if call.is_branch else []
-        workflow = None if self._own_task is None else Awaiter.of(self._own_task)
-        self._replay.raised.append(RaisedError(error, call.task, awaiters, workflow))
+        if not self._replay.raised:
+            self._awaited.clear()
+        self._replay.raised.append(raised := RaisedError(error, call.task, awaiters_of(call.task)))
+        self._awaited.add(raised)
 
     def _on_branch_ended(self, task: asyncio.Task[Any]) -> None:
         """Reading the exception also keeps asyncio from logging Suspended for a task that is never awaited."""
@@ -370,8 +381,8 @@ class Branches:
         if (error := sys.exception()) is not None:
             replay.raised = [each for each in replay.raised if not each.is_part_of(error)]
         with suppress(RuntimeError):  # in a thread
-            task = asyncio.current_task()
-            replay.raised = [each for each in replay.raised if not each.was_received_by(task)]
+            if received := self._awaited.take(asyncio.current_task()):
+                replay.raised = [each for each in replay.raised if each not in received]
 
     def note_going_on(self) -> None:
         """Like a call of the flow, for an integration whose steps run in other tasks than its caller's."""
@@ -444,6 +455,7 @@ class Branches:
             if call.task is not None:
                 call.task.cancel()
         self._writer.abandon()
+        self._awaited.clear()
         self._notify()
 
 

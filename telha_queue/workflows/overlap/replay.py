@@ -11,7 +11,8 @@ from telha_queue.worker.output_writer import OutputWriter
 from telha_queue.workflows.checkpoints import Checkpoints
 from telha_queue.workflows.input_order import has_input
 from telha_queue.workflows.inputs import Call
-from telha_queue.workflows.overlap.calls import FlowCall, RaisedError, running_call
+from telha_queue.workflows.overlap.calls import FlowCall, running_call
+from telha_queue.workflows.overlap.errors import RaisedError
 from telha_queue.workflows.overlap.output import SharedOutput, StepItems
 from telha_queue.workflows.overlap.stretch import Callers, FirstRound, Stretch
 from telha_queue.workflows.overlap.unused import Identity, UnusedSteps, identity_of
