@@ -330,7 +330,8 @@ class AsyncFlow(_BaseFlow):
       never wait for another. A stopping worker likewise stores the running steps first.
     - An error counts as handled once a step is called in its `except` or `finally` block, by a task that was awaiting
       its branch when it was raised, or by the workflow's own task after the branches have ended. Until then, if the
-      workflow fails with it, the next attempt runs its step.
+      workflow fails with it, the next attempt runs its step. So does another failure, unless new branches have begun
+      in reaction to it.
     - The attempts are reset once the steps that ran together at the start of an attempt are all stored.
     - The other methods wait until no `step` is in progress, and a suspension stops all branches. Two calls that would
       wait at once raise InvalidStep, as do `added` and `removed` while steps overlap.

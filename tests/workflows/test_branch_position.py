@@ -1,6 +1,7 @@
 """What an integration can learn about the branch that it runs in."""
 
 import asyncio
+from weakref import ref
 
 import pytest
 
@@ -36,7 +37,7 @@ def test_only_a_later_turn_may_repeat_a_call_in_another_task(increment):
 
     @app.workflow
     async def loop(flow: AsyncFlow) -> list[int]:
-        branch_turns.set(turns := Turns())
+        branch_turns.set(turns := Turns(ref(asyncio.current_task())))
         flow._replay.begin_stretch()
         values = []
         for _ in range(3):

@@ -347,6 +347,29 @@ def test_late_siblings_do_not_handle_the_errors_that_are_returned(queue, raises_
     assert sorted(tools) == [*"aabcddefgghi"]
 
 
+@pytest.mark.parametrize("raises_again", [False, True])
+@pytest.mark.parametrize("is_traced", [False, True])
+def test_retry_does_not_run_a_step_that_a_new_branch_has_compensated(queue, is_traced, raises_again):
+    tools = Tools(pay=[Permanent()])
+
+    async def order(flow):
+        paid, _ = await _gathered([tools.chain(flow, "pay"), tools.chain(flow, "hold")])
+        undo, has_undone = asyncio.create_task(tools.chain(flow, "undo")), asyncio.Event()
+        undo.add_done_callback(lambda _: has_undone.set())
+        await (undo if is_traced else has_undone.wait())
+        if raises_again:
+            await tools.chain(flow, "notify")
+            raise paid
+        raise Permanent("undone")
+
+    async def flow_function(flow):
+        await asyncio.gather(order(flow))
+
+    (run := Run(queue, flow_function)).run()
+    run.retry()
+    assert (run.run().state, tools.count("pay"), tools.count("undo")) == (JobState.DEAD, 1, 1)
+
+
 def test_retry_runs_a_step_whose_error_gather_returned(queue):
     tools = Tools(bad=[Permanent()])
 

@@ -13,7 +13,7 @@ from collections import Counter
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import Any
-from weakref import WeakKeyDictionary
+from weakref import WeakKeyDictionary, ref
 
 from telha_queue.workflows import AsyncFlow, InvalidStep
 from telha_queue.workflows.inputs import value_digest
@@ -89,7 +89,7 @@ class Runs:
             position = branch_position.get(), last.key if last is not None and last.owner is self else None
             task_wave = self._task_waves.get(task, self._wave)
         self._count += 1
-        turns = self._turns.setdefault(task, Turns())
+        turns = self._turns.setdefault(task, Turns(ref(task)))
         run = self.by_id[run_id] = Run(self, is_in_branch, position, self._count, self._wave, task_wave, turns)
         _last_run.set(run)
         return run

@@ -13,6 +13,8 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
+from telha_queue.workflows.overlap.calls import branch_turns
+
 Awaiters = dict[asyncio.Task[Any], object]
 """Tasks, each with the future that it waits for."""
 
@@ -22,7 +24,21 @@ def awaiters_of(task: asyncio.Task[Any] | None) -> Awaiters:
     path: list[object] = [task]
     while found := next((each for each in _notified_by(path[-1]) if _is_pending(each) and each not in path), None):
         path.append(found)
-    return {each: getattr(each, "_fut_waiter", None) for each in path[1:] if isinstance(each, asyncio.Task)}
+    return {each: awaited_by(each) for each in path[1:] if isinstance(each, asyncio.Task)}
+
+
+def current_awaiters() -> Awaiters:
+    """Return those of the current task and, within an integration, its caller and that one's awaiters."""
+    task, turns = asyncio.current_task(), branch_turns.get()
+    awaiters = awaiters_of(task)
+    if turns is not None and (caller := turns.caller()) is not None and caller is not task:
+        awaiters |= {caller: awaited_by(caller)} | awaiters_of(caller)
+    return awaiters
+
+
+def awaited_by(task: asyncio.Task[Any]) -> object:
+    """Return the future that a task waits for, if any."""
+    return getattr(task, "_fut_waiter", None)
 
 
 def _is_pending(value: object) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import sys
 from asyncio import sleep  # by name, because users' tests patch `asyncio.sleep`
-from collections.abc import Awaitable, Callable, Iterator
+from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from contextvars import ContextVar
 from functools import partial
@@ -16,7 +16,7 @@ from weakref import ref
 
 from telha_queue.worker.monitoring import tracing
 from telha_queue.workflows.inputs import Call
-from telha_queue.workflows.overlap.awaiters import awaiters_of
+from telha_queue.workflows.overlap.awaiters import current_awaiters
 from telha_queue.workflows.overlap.calls import FlowCall, branch_position, branch_turns, running_call
 from telha_queue.workflows.overlap.errors import AwaitedErrors, RaisedError
 from telha_queue.workflows.overlap.replay import ONE_AT_A_TIME, OverlappingReplay
@@ -61,7 +61,8 @@ class Branches:
         self._problem_if_joined: str | None = None
         """A declaration beside the only call in progress is valid unless another call joins that one."""
         self._steps_in_progress = 0
-        self._awaited = AwaitedErrors()
+        self._unhandled = AwaitedErrors()
+        self._without_successors = AwaitedErrors()
         self._writer = Writes()
         self._writes = self._writer.pending
         self._orders = count(1)
@@ -274,24 +275,32 @@ class Branches:
 
     def _add_branch(self, task: asyncio.Task[Any]) -> None:
         if self._replay.raised:
-            for each in self._errors_followed_by(task):
-                each.has_successors = True
+            self._note_successor(task)
         self._tasks.add(task)
         _lineage.set((*_lineage.get(), ref(task)))
         task.add_done_callback(self._on_branch_ended)
 
-    def _errors_followed_by(self, task: asyncio.Task[Any]) -> Iterator[RaisedError]:
-        """Yield the errors that a new branch's awaiters have received and, if it is alone, those that none awaited."""
-        for awaiter, waits_for in awaiters_of(task).items():
-            yield from self._awaited.take(awaiter, waits_for)
+    def _note_successor(self, task: asyncio.Task[Any]) -> None:
+        """A new branch may react to the errors that its awaiters have received.
+
+        If its awaiters or an error's cannot be traced, as through an `asyncio.Queue`, it counts only if it is alone.
+        """
+        awaiters = current_awaiters()
+        for awaiter in awaiters:
+            for each in self._without_successors.take(awaiter):
+                each.has_successors = True
         if not self._calls and not self._has_other_branch(task):
-            yield from (each for each in self._replay.raised if each.holder is None)
+            is_untraced = self._own_task not in awaiters
+            for each in self._replay.raised:
+                each.has_successors |= each.holder is None or (is_untraced and each.has_arrived)
 
     def _on_raised(self, call: FlowCall, error: Exception) -> None:
-        if not self._replay.raised:
-            self._awaited.clear()
-        self._replay.raised.append(raised := RaisedError(error, call.task, awaiters_of(call.task)))
-        self._awaited.add(raised)
+        raised = RaisedError(error, call.task, current_awaiters())
+        for index in self._unhandled, self._without_successors:
+            if not self._replay.raised:
+                index.clear()
+            index.add(raised)
+        self._replay.raised.append(raised)
 
     def _on_branch_ended(self, task: asyncio.Task[Any]) -> None:
         """Reading the exception also keeps asyncio from logging Suspended for a task that is never awaited."""
@@ -381,7 +390,7 @@ class Branches:
         if (error := sys.exception()) is not None:
             replay.raised = [each for each in replay.raised if not each.is_part_of(error)]
         with suppress(RuntimeError):  # in a thread
-            if received := self._awaited.take(asyncio.current_task()):
+            if (task := asyncio.current_task()) and (received := self._unhandled.take(task)):
                 replay.raised = [each for each in replay.raised if each not in received]
 
     def note_going_on(self) -> None:
@@ -455,7 +464,8 @@ class Branches:
             if call.task is not None:
                 call.task.cancel()
         self._writer.abandon()
-        self._awaited.clear()
+        self._unhandled.clear()
+        self._without_successors.clear()
         self._notify()
 
 

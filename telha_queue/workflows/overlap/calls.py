@@ -6,6 +6,7 @@ import asyncio
 from contextvars import ContextVar
 from dataclasses import dataclass
 from typing import Any
+from weakref import ref
 
 from telha_queue.workflows.overlap.output import StepItems
 from telha_queue.workflows.steps import Step
@@ -18,6 +19,8 @@ class Turns:
     A turn begins after the last has ended, so it may repeat that one's calls, as a single task may.
     """
 
+    caller: ref[asyncio.Task[Any]]
+    """The task that has called the integration. It may await the turns through an event or a stream."""
     count: int = 0
 
 

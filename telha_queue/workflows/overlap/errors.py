@@ -7,7 +7,7 @@ from collections.abc import Container
 from dataclasses import dataclass
 from typing import Any
 
-from telha_queue.workflows.overlap.awaiters import Awaiters
+from telha_queue.workflows.overlap.awaiters import Awaiters, awaited_by
 
 
 @dataclass(slots=True, eq=False)
@@ -26,17 +26,23 @@ class RaisedError:
         """The task that has it or gets it next, if known: the first of its task and the awaiters that is alive."""
         return next((each for each in (self.task, *self.awaiters) if each is not None and not each.done()), None)
 
+    @property
+    def has_arrived(self) -> bool:
+        """Whether its holder is an awaiter that has since resumed."""
+        holder = self.holder
+        return holder is not None and holder in self.awaiters and awaited_by(holder) is not self.awaiters[holder]
+
     def is_unhandled(self, ending: Exception, step_errors: Container[int], *, overlaps: bool) -> bool:
         """Whether its step must run again, given the exception with which the workflow fails."""
         if self.is_part_of(ending, step_errors):
-            return overlaps or self._has_escaped_its_task()
+            return overlaps or self._has_ended(self.task)
         if self.is_part_of(ending) or self.has_successors:  # the workflow was reacting to it when it failed
             return False
-        return overlaps and self._has_escaped_its_task()  # `asyncio.gather` has dropped or returned it
+        # `asyncio.gather` has dropped or returned it. A library may have caught it, and raised it in an awaiter.
+        return overlaps and any(map(self._has_ended, (self.task, *self.awaiters)))
 
-    def _has_escaped_its_task(self) -> bool:
-        """Whether the task has ended with this error."""
-        task = self.task
+    def _has_ended(self, task: asyncio.Task[Any] | None) -> bool:
+        """Whether a task has ended with this error."""
         return task is not None and task.done() and not task.cancelled() and self.is_part_of(task.exception())
 
     def is_part_of(self, other: BaseException | None, step_errors: Container[int] = ()) -> bool:
@@ -66,10 +72,10 @@ class AwaitedErrors:
         for task, future in error.awaiters.items():
             self._by_task.setdefault(task, {}).setdefault(future, []).append(error)
 
-    def take(self, task: asyncio.Task[Any] | None, waits_for: object = None) -> set[RaisedError]:
+    def take(self, task: asyncio.Task[Any]) -> set[RaisedError]:
         """Remove and return the errors that a task has received, before it began its current wait, if any."""
         received: set[RaisedError] = set()
-        by_future = self._by_task.get(task, {})
+        by_future, waits_for = self._by_task.get(task, {}), awaited_by(task)
         for future in [each for each in by_future if waits_for is None or each is not waits_for]:
             errors = by_future.pop(future)
             received.update(each for each in errors if each.holder is task)

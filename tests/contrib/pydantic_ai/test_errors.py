@@ -83,6 +83,27 @@ def test_caller_sees_the_librarys_error_also_in_a_replay(queue, name):
     assert [(type(each), str(each)) for each in seen] == [(type(make()), str(make()))] * 2
 
 
+@pytest.mark.parametrize("is_compensated", [False, True])
+def test_error_of_a_gathered_run_is_retried_unless_later_runs_have_reacted(queue, is_compensated):
+    agent = Script(errors=[FINAL["400"]()]).agent()
+
+    async def workflow(flow):
+        semaphore = asyncio.Semaphore(2)
+
+        async def limited(prompt):
+            async with semaphore:
+                await agent.run(prompt)
+
+        if any(await asyncio.gather(*map(limited, "abcdef"), return_exceptions=True)):
+            await asyncio.gather(*map(limited, "uv" if is_compensated else ""))
+            raise Permanent("one failed")
+
+    run = Run(queue, workflow)
+    assert run.run().state is JobState.DEAD
+    run.retry()
+    assert run.run().state is (JobState.DEAD if is_compensated else JobState.COMPLETED)
+
+
 @pytest.mark.parametrize("name", FINAL)
 def test_uncaught_final_error_is_not_retried(queue, name):
     script = Script(errors=[FINAL[name]()])
