@@ -47,6 +47,13 @@ def has_exited(pid: int) -> bool:
     return b"\nState:\tZ" in status and b"\nThreads:\t1\n" in status
 
 
+def is_stopped(pid: int) -> bool:
+    """Return whether SIGSTOP has taken effect. Until one thread has received it, the others go on."""
+    if not HAS_PROC:
+        return _ps("state", "-p", str(pid))[pid].startswith("T")
+    return b"\nState:\tT" in Path(f"/proc/{pid}/status").read_bytes()
+
+
 def _read_all(name: str) -> Iterator[tuple[int, str]]:
     for pid in filter(str.isdigit, os.listdir("/proc")):
         with suppress(OSError):

@@ -14,6 +14,7 @@ from telha_queue.shared import pool
 from tests.conftest import FAST_CONFIG
 from tests.owners import end_owners, owner_pids, wait_exit
 from tests.polling import TIMEOUT_SECS, run_ready_tasks, wait_until
+from tests.processes import is_stopped
 
 
 class Producer:
@@ -28,6 +29,7 @@ class Producer:
     async def begin(self, text):
         """Start a call that the owner cannot answer before `resume`."""
         os.kill(self.owner, signal.SIGSTOP)
+        wait_until(lambda: is_stopped(self.owner))
         call = asyncio.create_task(self.task.enqueue_async(text))
         await run_ready_tasks()
         write = self.app._source.access().combiner._latest.begun

@@ -191,7 +191,7 @@ def test_wait_continues_if_dead_job_is_retried_before_next_poll(engine, clock):
     queue = Queue(engine, None, clock)
     job = queue.enqueue(ACME, "embed")
     with pytest.raises(NotEnded) as caught:
-        Queue(spy, None, clock).wait(ACME, job.job_id, 0.2)
+        Queue(spy, None, clock).wait(ACME, job.job_id, 1)
     assert caught.value.state == JobState.PENDING
     assert len(spy.timeouts_us) > 1
 

@@ -123,6 +123,7 @@ def test_windows_filled_during_writes_miss_no_job(open_queue):
     ids=["newest", "counts", "counts_by_kind"],
 )
 @pytest.mark.matrix
+@pytest.mark.timeout(600)  # its busy loop competes with eight writers
 def test_job_is_included_as_soon_as_it_is_seen_to_finish(path, read_completed):
     # In a group commit, a job's row changes while its writer still sleeps.
     with Queue.open(path) as queue, ThreadPoolExecutor(8) as pool:
