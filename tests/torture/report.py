@@ -34,7 +34,7 @@ OUTER_LAYERS = {
     "__init__.py", "_arguments.pyx", "_channel.pyx", "_forks.pyx", "_loop.pyx", "_pool.pyx", "_postgres.pyx",
     "_typed.pyx", "_wire.pyx",
 }  # fmt: skip
-OUTER_LAYERS |= {"cli", "client", "postgres", "server", "shared", "wire", "render", "worker"}
+OUTER_LAYERS |= {"cli", "client", "contrib", "postgres", "server", "shared", "wire", "render", "worker", "workflows"}
 """Path components of code that the embedded queue does not depend on."""
 Row = dict[str, Any]
 
