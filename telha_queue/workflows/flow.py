@@ -319,7 +319,8 @@ class AsyncFlow(_BaseFlow):
     A step that is never awaited ends the workflow with InvalidStep.
 
     Calls of `step` may *overlap*, as under `asyncio.gather` or a `TaskGroup`. A *branch* is an asyncio task that makes
-    such calls. From the first overlap until the workflow's own task makes a call after all branches have ended:
+    such calls. From the first overlap until the workflow's own task makes a call after all branches have ended, and
+    it has awaited those that have failed:
 
     - Each step is stored when it returns, and a replay finds it by its name and arguments. Equal calls from different
       tasks therefore raise InvalidStep. A call with other arguments is new, unless the workflow has gone past these
@@ -328,10 +329,9 @@ class AsyncFlow(_BaseFlow):
       values in a shared list. Use `first` for a race.
     - An error is raised or retried once no step is running, and no step begins meanwhile. One step must therefore
       never wait for another. A stopping worker likewise stores the running steps first.
-    - An error counts as handled once a step is called in its `except` or `finally` block, by a task that was awaiting
-      its branch when it was raised, or by the workflow's own task after the branches have ended. Until then, if the
-      workflow fails with it, the next attempt runs its step. So does another failure, unless new branches have begun
-      in reaction to it.
+    - An error counts as handled once a task that has received it calls a step, itself or in a task that it creates
+      afterwards. A task receives an error by catching it, by awaiting its branch when it is raised, or by collecting
+      it later from a task that it has created. If the workflow fails first, the next attempt runs the error's step.
     - The attempts are reset once the steps that ran together at the start of an attempt are all stored.
     - The other methods wait until no `step` is in progress, and a suspension stops all branches. Two calls that would
       wait at once raise InvalidStep, as do `added` and `removed` while steps overlap.

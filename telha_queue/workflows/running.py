@@ -15,6 +15,7 @@ from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.workflows.checkpoints import Checkpoints
 from telha_queue.workflows.flow import AsyncFlow, Flow, outcome_of
 from telha_queue.workflows.overlap.branches import Branches, awaited_outcome
+from telha_queue.workflows.overlap.new_tasks import before_new_task, report_new_tasks
 from telha_queue.workflows.overlap.replay import OverlappingReplay
 from telha_queue.workflows.replay import InvalidStep, Replay, Suspended
 from telha_queue.workflows.restarts import current_arguments
@@ -64,6 +65,8 @@ async def run_workflow_async(
 
     async def call() -> R:
         token, is_cancelled = _flow.set(flow := _TrackedFlow(replay)), False
+        report_new_tasks()
+        new_task_token = before_new_task.set(replay.raised.before_new_task)
         try:
             with ForkBoundary():
                 returned = await function(flow, **current_arguments(replay, arguments))
@@ -74,6 +77,7 @@ async def run_workflow_async(
             raise
         finally:
             await flow._branches.close(is_cancelled=is_cancelled)
+            before_new_task.reset(new_task_token)
             _flow.reset(token)
 
     async def conclude(returned: Any, error: BaseException | None) -> Any:
@@ -115,7 +119,7 @@ def _tracked(method: Any) -> Any:
 
     def call(flow: _TrackedFlow, /, *args: Any, **kwargs: Any) -> Any:
         if flow._replay.raised:
-            flow._branches.note_handling()
+            flow._replay.raised.handle()
         coroutine = run(flow, args, kwargs)
         flow._unfinished[id(kwargs)] = ref(coroutine, flow._dropped.append), args, kwargs
         return coroutine

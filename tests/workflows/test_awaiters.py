@@ -1,10 +1,10 @@
-"""`awaiters_of` reads asyncio's private attributes, so each Python version must pass this."""
+"""This module reads asyncio's private attributes, so each Python version must pass this."""
 
 import asyncio
 
 import pytest
 
-from telha_queue.workflows.overlap.awaiters import awaiters_of
+from telha_queue.workflows.overlap.awaiters import has_failed, has_unread_exception, with_awaiters
 
 
 async def in_group(coroutine):
@@ -24,15 +24,41 @@ WAYS = {
 
 @pytest.mark.parametrize("way", WAYS.values(), ids=WAYS)
 def test_awaiters_are_listed_innermost_first(way):
-    parents, found = [], {}
+    parents, found = [], []
 
     async def level(depth):
         if depth:
             parents.insert(0, asyncio.current_task())
             await way(level(depth - 1))
         else:
-            found.update(awaiters_of(asyncio.current_task()))
+            found.extend(with_awaiters(asyncio.current_task())[1:])
 
     asyncio.run(level(2))
-    assert [*found] == parents
-    assert [isinstance(each, asyncio.Future) for each in found.values()] == [True, True]
+    assert [each for each in found if isinstance(each, asyncio.Task)] == parents
+
+
+def test_task_group_does_not_await_its_tasks_during_its_block():
+    async def count_awaiters():
+        return len(with_awaiters(asyncio.current_task())) - 1
+
+    async def main():
+        async with asyncio.TaskGroup() as group:
+            task, has_ended = group.create_task(count_awaiters()), asyncio.Event()
+            task.add_done_callback(lambda _: has_ended.set())
+            await has_ended.wait()
+        return task.result()
+
+    assert asyncio.run(main()) == 0
+
+
+def test_exception_is_unread_until_it_is_retrieved():
+    async def fail():
+        raise KeyError
+
+    async def main():
+        await asyncio.wait([task := asyncio.create_task(fail())])
+        assert (has_failed(task), has_unread_exception(task)) == (True, True)
+        await asyncio.gather(task, return_exceptions=True)
+        assert (has_failed(task), has_unread_exception(task)) == (True, False)
+
+    asyncio.run(main())

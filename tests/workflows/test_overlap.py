@@ -11,8 +11,9 @@ from telha_queue import JobState, current_flow
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import JobError
 from telha_queue.model.workflow_rows import Rows, step_fields
+from telha_queue.testing import run_due
 from telha_queue.worker import JSON, Permanent, Worker, task
-from telha_queue.workflows import retry_from
+from telha_queue.workflows import retry_from, run_workflow_async
 from telha_queue.workflows.status import read_status
 from tests.polling import TIMEOUT_SECS, wait_until
 from tests.workflows.harness import ACME, Calls, Run, child, workflow_task
@@ -370,6 +371,91 @@ def test_retry_does_not_run_a_step_that_a_new_branch_has_compensated(queue, is_t
     assert (run.run().state, tools.count("pay"), tools.count("undo")) == (JobState.DEAD, 1, 1)
 
 
+@pytest.mark.parametrize("waits", [False, True])
+def test_own_steps_do_not_handle_the_error_of_a_task_that_is_awaited_later(queue, clock, waits):
+    tools = Tools(bad=[ValueError()])
+
+    async def flow_function(flow):
+        background = asyncio.create_task(tools.chain(flow, "bad"))
+        await tools.chain(flow, "slow", "a", "b")
+        if waits:
+            await flow.sleep("pause", 1)
+        await tools.chain(flow, "c")
+        return await background
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), sorted(tools)) == (["bad"], ["a", "b", "bad", "bad", "c", "slow"])
+
+
+def test_failure_that_is_never_awaited_permits_a_declaration(queue, clock):
+    tools = Tools(bad=[ValueError()])
+
+    async def flow_function(flow):
+        background = asyncio.create_task(tools.chain(flow, "bad"))
+        await tools.chain(flow, "slow")
+        await asyncio.wait([background])
+        if flow.added("call"):
+            await tools.chain(flow, "new")
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, record.attempts, tools) == (JobState.COMPLETED, 0, ["bad", "slow", "new"])
+
+
+def test_tasks_that_a_producer_creates_later_do_not_handle_an_error(queue):
+    tools = Tools(a=[Permanent()])
+
+    async def flow_function(flow):
+        slots, errors = asyncio.Semaphore(2), []
+
+        async def consume(name):
+            try:
+                await tools.chain(flow, name)
+            except Permanent as error:
+                errors.append(error)
+            slots.release()
+
+        async with asyncio.TaskGroup() as group:
+            for name in "abcde":
+                await slots.acquire()
+                group.create_task(consume(name))
+        if errors:
+            raise errors[0]
+
+    (run := Run(queue, flow_function)).run()
+    run.retry()
+    run.result()
+    assert sorted(tools) == [*"aabcde"]
+
+
+@pytest.mark.parametrize("has_factory", [False, True])
+def test_new_tasks_in_an_except_block_handle_its_error(queue, has_factory):
+    tools, created = Tools(pay=[Permanent()]), []
+
+    def factory(loop, coroutine, **options):
+        created.append(coroutine.__name__)
+        return asyncio.Task(coroutine, loop=loop, **options)
+
+    async def flow_function(flow):
+        assert not has_factory or asyncio.get_running_loop().get_task_factory().__code__ is factory.__code__
+        try:
+            await asyncio.gather(tools.chain(flow, "pay"), tools.chain(flow, "hold"))
+        except Permanent:
+            await asyncio.gather(tools.chain(flow, "undo"), tools.chain(flow, "notify"))
+            raise
+
+    async def handler(job):
+        asyncio.get_running_loop().set_task_factory(factory if has_factory else None)
+        await run_workflow_async(job, flow_function, {})
+
+    run = Run(queue, flow_function)
+    for _ in range(2):
+        run_due(queue, [task("flow", codec=JSON)(handler)], scope=ACME)
+        assert "later steps have handled this error" in run.record.last_error
+        run.retry()
+    assert (sorted(tools), created.count("chain")) == (["hold", "notify", "pay", "undo"], 8 * has_factory)
+
+
 def test_retry_runs_a_step_whose_error_gather_returned(queue):
     tools = Tools(bad=[Permanent()])
 
@@ -596,6 +682,36 @@ def test_background_task_finds_its_step_after_the_replay_has_passed_a_wait(queue
 
     finish(run := Run(queue, flow_function), clock)
     assert (run.result(), tools) == (["a"], ["a", "slow"])
+
+
+def test_new_call_of_a_branch_waits_for_the_steps_that_ran_before_it(queue, clock):
+    tools, is_replay = Tools(late=[ConnectionError()]), False
+
+    async def flow_function(flow):
+        nonlocal is_replay
+        has_run_alone, has_called = asyncio.Event(), asyncio.Event()
+
+        async def late():
+            if not is_replay:
+                await has_run_alone.wait()
+            has_called.set()
+            await tools.chain(flow, "late")
+
+        background = asyncio.create_task(late())
+        await asyncio.gather(tools.chain(flow, "a"), tools.chain(flow, "b"))
+        if is_replay:
+            await has_called.wait()
+        await tools.chain(flow, "alone", "alone too")
+        is_replay = True
+        has_run_alone.set()
+        await background
+
+    async def in_stretch(flow):
+        await asyncio.gather(tools.chain(flow, "c"), tools.chain(flow, "d"))
+        await flow_function(flow)
+
+    record = finish(Run(queue, in_stretch), clock)
+    assert (record.state, record.lease_generation, tools.count("late")) == (JobState.COMPLETED, 2, 2)
 
 
 @pytest.mark.parametrize("waits_for", ["signal", "children"])

@@ -1,8 +1,8 @@
-"""Finds the tasks that await another, and so receive its error.
+"""Finds what awaits a task, and whether its exception has been read.
 
 With `return_exceptions=True`, only this distinguishes the task that reacts to an error from a sibling that has waited
-for a semaphore. asyncio has no public interface for this on every supported version, so this module follows the
-callbacks of futures through private attributes. Without those, it finds no task.
+for a semaphore. asyncio has no public interface for this on every supported version, so this module uses private
+attributes of futures. Without those, it finds no awaiter and no unread exception.
 """
 
 from __future__ import annotations
@@ -15,44 +15,49 @@ from typing import Any
 
 from telha_queue.workflows.overlap.calls import branch_turns
 
-Awaiters = dict[asyncio.Task[Any], object]
-"""Tasks, each with the future that it waits for."""
 
-
-def awaiters_of(task: asyncio.Task[Any] | None) -> Awaiters:
-    """Return the task that awaits this one, then the task that awaits that one, and so on."""
-    path: list[object] = [task]
-    while found := next((each for each in _notified_by(path[-1]) if _is_pending(each) and each not in path), None):
+def with_awaiters(task: asyncio.Task[Any]) -> list[asyncio.Future[Any]]:
+    """Return a task, then the task or future that awaits it, then what awaits that one, and so on."""
+    path: list[asyncio.Future[Any]] = [task]
+    while found := next((each for each in _notified_by(path[-1]) if not each.done() and each not in path), None):
         path.append(found)
-    return {each: awaited_by(each) for each in path[1:] if isinstance(each, asyncio.Task)}
+    return path
 
 
-def current_awaiters() -> Awaiters:
-    """Return those of the current task and, within an integration, its caller and that one's awaiters."""
+def current_with_awaiters() -> list[asyncio.Future[Any]]:
+    """Like `with_awaiters`, for the current task. Within an integration, continue with its caller."""
     task, turns = asyncio.current_task(), branch_turns.get()
-    awaiters = awaiters_of(task)
-    if turns is not None and (caller := turns.caller()) is not None and caller is not task:
-        awaiters |= {caller: awaited_by(caller)} | awaiters_of(caller)
-    return awaiters
+    caller = None if turns is None else turns.caller()
+    return [each for start in (task, caller) if start is not None for each in with_awaiters(start)]
 
 
-def awaited_by(task: asyncio.Task[Any]) -> object:
-    """Return the future that a task waits for, if any."""
-    return getattr(task, "_fut_waiter", None)
+def has_unread_exception(future: asyncio.Future[Any]) -> bool:
+    """Whether a future has ended with an exception that nothing has retrieved. Does not retrieve it."""
+    return getattr(future, "_log_traceback", False)
 
 
-def _is_pending(value: object) -> bool:
-    return isinstance(value, asyncio.Future) and not value.done()
+def has_failed(future: asyncio.Future[Any]) -> bool:
+    """Whether a future has ended with an exception. Does not retrieve it."""
+    return has_unread_exception(future) or exception_of(future) is not None
 
 
-def _notified_by(future: object) -> Iterator[object]:
-    """Yield the objects that a future's callbacks refer to."""
+def exception_of(future: asyncio.Future[Any]) -> BaseException | None:
+    """Retrieve the exception with which a future has ended, if any."""
+    return future.exception() if future.done() and not future.cancelled() else None
+
+
+def _notified_by(future: asyncio.Future[Any]) -> Iterator[asyncio.Future[Any]]:
+    """Yield the futures that a future's callbacks refer to."""
     for callback, _context in getattr(future, "_callbacks", None) or ():
-        owner = getattr(callback, "__self__", None)
-        yield getattr(owner, "_parent_task", owner)  # `TaskGroup`, `await`
-        if isinstance(callback, partial):  # `wait_for`
-            yield from callback.args
-        elif getattr(callback, "__module__", None) == "asyncio.tasks":  # `gather`, `shield` and `wait`
-            for cell in getattr(callback, "__closure__", None) or ():
-                with suppress(ValueError):  # not yet assigned
-                    yield cell.cell_contents
+        yield from (each for each in _referents(callback) if isinstance(each, asyncio.Future))
+
+
+def _referents(callback: object) -> Iterator[object]:
+    owner = getattr(callback, "__self__", None)
+    yield getattr(owner, "_on_completed_fut", owner)  # a `TaskGroup` whose block has ended, or `await`
+    if isinstance(callback, partial):  # `wait_for`
+        yield from callback.args
+    elif getattr(callback, "__module__", None) == "asyncio.tasks":  # `gather`, `shield` and `wait`
+        for cell in getattr(callback, "__closure__", None) or ():
+            with suppress(ValueError):  # not yet assigned
+                yield cell.cell_contents

@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-import sys
 from asyncio import sleep  # by name, because users' tests patch `asyncio.sleep`
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
 from contextvars import ContextVar
 from functools import partial
 from itertools import count
@@ -16,9 +14,8 @@ from weakref import ref
 
 from telha_queue.worker.monitoring import tracing
 from telha_queue.workflows.inputs import Call
-from telha_queue.workflows.overlap.awaiters import current_awaiters
+from telha_queue.workflows.overlap.awaiters import exception_of, has_failed
 from telha_queue.workflows.overlap.calls import FlowCall, branch_position, branch_turns, running_call
-from telha_queue.workflows.overlap.errors import AwaitedErrors, RaisedError
 from telha_queue.workflows.overlap.replay import ONE_AT_A_TIME, OverlappingReplay
 from telha_queue.workflows.overlap.writes import Writes
 from telha_queue.workflows.replay import InvalidStep, Suspended
@@ -29,7 +26,7 @@ _Sleeper = tuple[int, asyncio.Future[None]]
 """The lowest number is woken first."""
 
 STALL_SECS = 2
-"""How long a replayed error waits, once per run, for earlier steps that no call takes.
+"""How long a replayed error or a new call waits, once per run, for earlier steps that no call takes.
 
 That happens after a deploy, or if its branch holds a lock that their branches need.
 """
@@ -61,8 +58,6 @@ class Branches:
         self._problem_if_joined: str | None = None
         """A declaration beside the only call in progress is valid unless another call joins that one."""
         self._steps_in_progress = 0
-        self._unhandled = AwaitedErrors()
-        self._without_successors = AwaitedErrors()
         self._writer = Writes()
         self._writes = self._writer.pending
         self._orders = count(1)
@@ -83,8 +78,9 @@ class Branches:
 
     def take(self, step_type: str, name: str, digest: str = "") -> Step | None:
         """Like `Replay.take`, in the common case that nothing overlaps."""
-        is_own_task = asyncio.current_task() is self._own_task
-        return self._replay.take_in_sequence(step_type, name, digest) if is_own_task else None
+        if self._sleepers or asyncio.current_task() is not self._own_task:  # only `stored` wakes the sleepers
+            return None
+        return self._replay.take_in_sequence(step_type, name, digest)
 
     async def stored(self, step_type: str, name: str, digest: str = "") -> Step | None:
         """Return the stored step of any call, if finding it does not block."""
@@ -125,7 +121,7 @@ class Branches:
             self._replay.raise_stored(step)
         except Exception as error:
             if step.overlaps:
-                self._on_raised(call, error)
+                self._replay.raised.add(error)
             raise
         finally:
             self._failing.discard(call)
@@ -182,7 +178,7 @@ class Branches:
             self._running.discard(call)
             await self._record_error(call)
             if call.is_branch or self._replay.stretch is not None:
-                self._on_raised(call, error)
+                self._replay.raised.add(error)
             raise
         except BaseException as error:
             if call.task is not None and not call.task.cancelling():  # a timeout around a step is a mistake
@@ -221,7 +217,7 @@ class Branches:
         replay = self._replay
         if (stretch := replay.stretch) is None or self._is_closed or replay.job.lost:
             return False
-        return stretch.has_failed_branch or any(each.task is self._own_task for each in replay.raised)
+        return stretch.has_failed_branch or any(each.task is self._own_task for each in [*replay.raised.values()])
 
     async def _record_error(self, call: FlowCall) -> None:
         """Record the errors of all siblings together, so that each is raised, in the order of the calls."""
@@ -256,7 +252,7 @@ class Branches:
             raise
         except Exception as error:
             if replay.stretch is not None:
-                self._on_raised(call, error)
+                replay.raised.add(error)
             raise
         finally:
             self._follow(call)
@@ -274,50 +270,26 @@ class Branches:
         return call
 
     def _add_branch(self, task: asyncio.Task[Any]) -> None:
-        if self._replay.raised:
-            self._note_successor(task)
         self._tasks.add(task)
         _lineage.set((*_lineage.get(), ref(task)))
         task.add_done_callback(self._on_branch_ended)
 
-    def _note_successor(self, task: asyncio.Task[Any]) -> None:
-        """A new branch may react to the errors that its awaiters have received.
-
-        If its awaiters or an error's cannot be traced, as through an `asyncio.Queue`, it counts only if it is alone.
-        """
-        awaiters = current_awaiters()
-        for awaiter in awaiters:
-            for each in self._without_successors.take(awaiter):
-                each.has_successors = True
-        if not self._calls and not self._has_other_branch(task):
-            is_untraced = self._own_task not in awaiters
-            for each in self._replay.raised:
-                each.has_successors |= each.holder is None or (is_untraced and each.has_arrived)
-
-    def _on_raised(self, call: FlowCall, error: Exception) -> None:
-        raised = RaisedError(error, call.task, current_awaiters())
-        for index in self._unhandled, self._without_successors:
-            if not self._replay.raised:
-                index.clear()
-            index.add(raised)
-        self._replay.raised.append(raised)
-
     def _on_branch_ended(self, task: asyncio.Task[Any]) -> None:
-        """Reading the exception also keeps asyncio from logging Suspended for a task that is never awaited."""
         self._tasks.discard(task)
-        if self._replay.stretch is None and not (self._is_closed or self._replay.is_ending):
-            return  # any exception is the user's, which asyncio should log
-        has_failed = not task.cancelled() and task.exception() is not None
+        if self._is_closed or self._replay.is_ending:
+            exception_of(task)  # keeps asyncio from logging Suspended for a task that is never awaited
         if (stretch := self._replay.stretch) is not None:
             stretch.has_cancellation |= task.cancelled() and stretch.has_error
-            stretch.has_failed_branch |= has_failed
-            stretch.has_error |= has_failed
+            if has_failed(task):
+                stretch.has_failed_branch = stretch.has_error = True
 
     async def _enter(self, name: str, digest: str | None) -> FlowCall:
         call, replay = self._new_call(name, digest), self._replay
         if replay.is_lingering:  # a suspension would have prevented this call, and a replay may not make it
             replay.may_linger = False
             await self._until(lambda: not self._writes, call)
+        if call.is_branch and replay.is_replaying:
+            await self._until_replayed(lambda: not (self._writes or replay.is_early(call)), call)
         if not self._writes and replay.was_cancelled(call):
             if call.is_branch:  # waiting for the error could deadlock, since the branch may hold a semaphore
                 raise asyncio.CancelledError
@@ -358,9 +330,6 @@ class Branches:
                 replay.begin_stretch()
         call.is_only_step, replay.caller = self._steps_in_progress == 1, call
 
-    def _has_other_branch(self, task: asyncio.Task[Any] | None) -> bool:
-        return any(each is not task and not each.done() for each in self._tasks)
-
     def _follow(self, call: FlowCall) -> None:
         if not call.is_branch and call.after != self._replay.unused.after:
             _after.set(self._replay.unused.after)
@@ -384,20 +353,11 @@ class Branches:
 
     # What the flow asks between calls
 
-    def note_handling(self) -> None:
-        """A call handles the error of its `except` or `finally` block, and those that its task has received."""
-        replay = self._replay
-        if (error := sys.exception()) is not None:
-            replay.raised = [each for each in replay.raised if not each.is_part_of(error)]
-        with suppress(RuntimeError):  # in a thread
-            if (task := asyncio.current_task()) and (received := self._unhandled.take(task)):
-                replay.raised = [each for each in replay.raised if each not in received]
-
     def note_going_on(self) -> None:
         """Like a call of the flow, for an integration whose steps run in other tasks than its caller's."""
-        self.note_handling()
+        self._replay.raised.handle()
         if self._follows_all_branches():
-            self._replay.raised = []
+            self._replay.raised.clear()
 
     def require_outside_stretch(self, method: str, name: str) -> None:
         """Halt if the answer to a declaration could depend on the order of calls."""
@@ -406,12 +366,18 @@ class Branches:
         if self._replay.stretch is None:
             if has_sibling:
                 self._problem_if_joined = problem
-        elif has_sibling or not self._follows_all_branches():
+        elif has_sibling or not self._have_branches_ended():
             self._replay.halt(InvalidStep(problem))
+        else:  # the next step stores the declaration, and so must end the stretch
+            self._replay.raised.clear()
 
     def _follows_all_branches(self) -> bool:
+        raised = self._replay.raised
+        return self._have_branches_ended() and not (raised and raised.is_any_elsewhere)
+
+    def _have_branches_ended(self) -> bool:
         try:
-            return not self.is_in_branch and not self._has_other_branch(None)
+            return not self.is_in_branch and all(each.done() for each in self._tasks)
         except RuntimeError:  # in a thread
             return False
 
@@ -464,8 +430,8 @@ class Branches:
             if call.task is not None:
                 call.task.cancel()
         self._writer.abandon()
-        self._unhandled.clear()
-        self._without_successors.clear()
+        if self._replay.stretch is not None:
+            self._replay.raised.collect()  # a later run may await those tasks
         self._notify()
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
+from itertools import chain
 from typing import Any, NoReturn
 
 from telha_queue.worker import Job
@@ -12,7 +13,7 @@ from telha_queue.workflows.checkpoints import Checkpoints
 from telha_queue.workflows.input_order import has_input
 from telha_queue.workflows.inputs import Call
 from telha_queue.workflows.overlap.calls import FlowCall, running_call
-from telha_queue.workflows.overlap.errors import RaisedError
+from telha_queue.workflows.overlap.errors import Ending, RaisedErrors
 from telha_queue.workflows.overlap.output import SharedOutput, StepItems
 from telha_queue.workflows.overlap.stretch import Callers, FirstRound, Stretch
 from telha_queue.workflows.overlap.unused import Identity, UnusedSteps, identity_of
@@ -39,8 +40,7 @@ class OverlappingReplay(Replay):
         self.caller: FlowCall
         """The call for which `begin` runs."""
         self.stretch: Stretch | None = None
-        self.raised: list[RaisedError] = []
-        """The errors that no step is known to handle."""
+        self.raised = RaisedErrors()
         self.unused = UnusedSteps()
         self.interrupted: FlowCall | None = None
         """A call whose step has neither returned nor raised an error, after which no other may begin."""
@@ -59,6 +59,11 @@ class OverlappingReplay(Replay):
     def has_error(self) -> bool:
         """See `Stretch.has_error`."""
         return (stretch := self.stretch) is not None and stretch.has_error
+
+    @property
+    def is_replaying(self) -> bool:
+        """Whether any stored step is still ahead. Those of the current stretch are in `unused` instead."""
+        return bool(self._ahead)
 
     # Matching calls to the stored steps
 
@@ -92,7 +97,15 @@ class OverlappingReplay(Replay):
             return False
         if not call.is_branch and call.name == self._ahead[0].name:
             return False
-        return not any(each.name == call.name and call.digest in (None, identity_of(each)[2]) for each in self.unused)
+        return not _has_step_for(call, self.unused)
+
+    def is_early(self, call: FlowCall) -> bool:
+        """Whether a branch's call is new, and has overtaken the call of a step that ran alone. Does not block."""
+        if self.was_cancelled(call) or not self._ahead or not (self.stretch or self.has_unordered_branches):
+            return False
+        if self._ahead[0].ended_at is None and self.calls:  # see `_enter_stretch`
+            return False
+        return not _has_step_for(call, chain(self.unused, self._ahead))
 
     def may_have_stored(self, name: str) -> bool:
         """Whether a call may still find a step that has ended. Does not block."""
@@ -191,7 +204,8 @@ class OverlappingReplay(Replay):
         # Unused steps may belong to a task that has yet to start, so only a step that runs alone gives them up.
         may_skip_unused = step_type != "step" or self.has_error or not self.unused
         if self.stretch is not None and call.follows_all_branches and may_skip_unused:
-            follows_cancellation, self.raised = self.stretch.has_cancellation, []
+            follows_cancellation = self.stretch.has_cancellation
+            self.raised.clear()
             self.store_errors()
             self._end_stretch(self._last_number, action)
         if step_type != "step" and self.unused.open_step is not None:
@@ -252,7 +266,8 @@ class OverlappingReplay(Replay):
         if left and not self.has_error:
             others = f" and {len(left) - 1} more" if len(left) > 1 else ""
             self._report(f"no call has taken the overlapping step {left[0].number} ({left[0].name!r}){others}")
-        self.stretch, self.raised, self._first_round = None, [], FirstRound(())
+        self.raised.clear()
+        self.stretch, self._first_round = None, FirstRound(())
 
     def _skip(self, step: Step) -> None:
         self.unused.remove(step)
@@ -361,7 +376,7 @@ class OverlappingReplay(Replay):
         is_progress = self.stretch is None or self._ends_first_round(step)
         if is_failure:
             _, error = self._failures.held[0]
-            is_progress &= not any(each.error is error for each in self.raised)  # it may yet be withdrawn
+            is_progress &= not any(each.error is error for each in [*self.raised.values()])  # it may yet be withdrawn
         self._resets_attempts = is_progress
         if self.stretch is not None and is_failure:  # it may be deleted again, so it must make no output final
             step = step._replace(output=0, emitted="")
@@ -449,7 +464,8 @@ class OverlappingReplay(Replay):
             for call in unended:
                 self.span = call.span
                 self._end_span(error)
-            self.raised, self._checkpoints.before_save = [], None
+            self.raised.clear()
+            self._checkpoints.before_save = None
             del error  # its traceback refers to this frame
 
     def _check_ending(self, value: Any, error: BaseException | None) -> None:
@@ -461,17 +477,17 @@ class OverlappingReplay(Replay):
             self._withdraw_errors(error)
         super()._check_ending(value, error)
 
-    def _withdraw_errors(self, ending: Exception) -> None:
+    def _withdraw_errors(self, error: Exception) -> None:
         """Delete the stored errors that the workflow has not handled after all, so that a retry runs their steps.
 
         An error is stored before any other step begins, because that step may be the one that handles it. One that
         does not overlap is still the last stored step, since another would have emptied `raised`.
         """
-        step_errors = {id(each.error) for each in self.raised}
-        withdrawn = []
-        for each in self.raised:
+        raised, withdrawn = [*self.raised.values()], []
+        ending = Ending(error, raised)
+        for each in raised:
             step = self._failures.stored_step(each.error)
-            if step is not None and each.is_unhandled(ending, step_errors, overlaps=step.overlaps):
+            if step is not None and each.is_unhandled(ending, overlaps=step.overlaps):
                 withdrawn.append(step)
                 self._failures.withdraw(each.error)
         if withdrawn:
@@ -484,6 +500,10 @@ class OverlappingReplay(Replay):
             number = self._last_number + 1
             with self.writing() as tx:
                 self.put_open(tx, withdrawn[0]._replace(number=number, ended_at=None, exception=None))
+
+
+def _has_step_for(call: FlowCall, steps: Iterable[Step]) -> bool:
+    return any(each.name == call.name and call.digest in (None, identity_of(each)[2]) for each in steps)
 
 
 def _last_sibling(failure: Step) -> int:

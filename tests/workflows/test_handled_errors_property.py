@@ -1,0 +1,156 @@
+"""In a random tree of tasks, a retry runs a failed step exactly if no task above it has reacted to its error."""
+
+import asyncio
+from collections import Counter
+from contextlib import nullcontext, suppress
+from dataclasses import dataclass
+from itertools import count
+from random import Random
+
+import pytest
+
+from telha_queue import App
+from telha_queue.errors import JobFailed
+from telha_queue.worker import Permanent
+from tests.seed import SEED
+from tests.selection import scaled
+
+
+async def gathered(tasks):
+    return await asyncio.gather(*tasks, return_exceptions=True)
+
+
+async def waited(tasks):
+    await asyncio.wait(tasks)
+    return [each.exception() for each in tasks]
+
+
+async def in_turn(tasks):
+    errors = []
+    for each in tasks:
+        try:
+            await each
+        except Exception as error:  # noqa: BLE001
+            errors.append(error)
+    return errors
+
+
+async def in_reverse(tasks):
+    return await in_turn(tasks[::-1])
+
+
+async def through_a_helper(tasks):
+    return await asyncio.create_task(in_turn(tasks))
+
+
+@dataclass
+class Leaf:
+    name: str
+    steps: int
+    failing_step: int | None
+
+
+@dataclass
+class Parent:
+    name: str
+    children: list
+    slots: int | None
+    """Makes the first steps of the other children come late."""
+    steps_before_collecting: int
+    collect: object
+    reaction: str | None
+    raises: str
+
+
+def generate(rng, names, depth=0):
+    name = f"task {next(names)}"
+    if rng.random() < (0, 0.5, 1)[depth]:
+        steps = rng.randint(1, 3)
+        return Leaf(name, steps, rng.choice([None, rng.randrange(steps)]))
+    return Parent(
+        name,
+        [generate(rng, names, depth + 1) for _ in range(rng.randint(1, 3))],
+        rng.choice([1, 2, None]),
+        rng.choice([0, 0, 1, 4]),
+        rng.choice([gathered, waited, in_turn, in_reverse, through_a_helper]),
+        rng.choice([None, None, None, None, "step", "new task", "new tasks, two deep"]),
+        rng.choice(["first", "group", "own"]),
+    )
+
+
+def expected_calls(node, is_handled=False):
+    """Return how often each failing step is called in a run and its retry."""
+    if isinstance(node, Leaf):
+        return {} if node.failing_step is None else {f"{node.name}.{node.failing_step}": 1 if is_handled else 2}
+    is_handled |= node.reaction is not None
+    return {name: calls for each in node.children for name, calls in expected_calls(each, is_handled).items()}
+
+
+class Program:
+    def __init__(self, rng):
+        self.calls, self._rng = Counter(), rng
+
+    async def run(self, flow, node, slots=None):
+        async with slots or nullcontext():
+            await (self._leaf if isinstance(node, Leaf) else self._parent)(flow, node)
+
+    async def _leaf(self, flow, node):
+        for number in range(node.steps):
+            await self._step(flow, f"{node.name}.{number}", fails=number == node.failing_step)
+
+    async def _parent(self, flow, node):
+        slots = node.slots and asyncio.Semaphore(node.slots)
+        tasks = [asyncio.create_task(self.run(flow, each, slots)) for each in node.children]
+        for number in range(node.steps_before_collecting):
+            await self._step(flow, f"{node.name}.{number}")
+        if errors := [*filter(None, await node.collect(tasks))]:
+            await self._react(flow, node)
+            raise {"first": errors[0], "group": ExceptionGroup("all", errors), "own": Permanent()}[node.raises]
+
+    async def _react(self, flow, node):
+        async def nested():
+            await asyncio.gather(self._step(flow, f"undo {node.name}"))
+
+        if node.reaction == "step":
+            await self._step(flow, f"undo {node.name}")
+        elif node.reaction == "new task":
+            await nested()
+        elif node.reaction is not None:
+            await asyncio.create_task(nested())
+
+    async def _step(self, flow, name, fails=False):
+        await self._take_time()
+        await flow.step("work", self._work, name, fails)
+
+    async def _work(self, name: str, fails: bool) -> None:
+        await self._take_time()
+        self.calls[name] += 1
+        if fails and self.calls[name] == 1:
+            raise Permanent(name)
+
+    async def _take_time(self):
+        for _ in range(self._rng.randrange(3)):
+            await (asyncio.to_thread(int) if self._rng.random() < 0.5 else asyncio.sleep(0))  # sleep: one turn
+
+
+@pytest.mark.parametrize("number", range(scaled(60)))
+def test_retry_runs_the_failed_steps_that_nothing_has_reacted_to(number):
+    rng = Random(f"{SEED} {number}")
+    tree, program, app = generate(rng, count()), Program(rng), App("unused")
+
+    @app.workflow(max_attempts=1, unordered_branches=True)
+    async def tasks(flow):
+        await program.run(flow, tree)
+
+    with app.testing():
+        handle = tasks.enqueue()
+        with suppress(JobFailed):
+            handle.result(60)
+        if expected := expected_calls(tree):
+            handle.retry()
+            with suppress(JobFailed):
+                handle.result(60)
+        record = handle.record()
+    assert program.calls == dict.fromkeys(program.calls, 1) | expected, tree
+    assert "StepMismatch" not in (record.last_error or ""), tree
+    assert (record.state.name == "DEAD") == (1 in expected.values()), tree
