@@ -358,7 +358,10 @@ class Replay:
 
     def _is_muted(self) -> bool:
         """Whether to drop an emit, because an earlier run has made it final, or the function is being unwound."""
-        return bool(self._ahead or self._halt is not None or self._output.is_at_checkpoint)
+        return self._has_output_ahead() or self._halt is not None or self._output.is_at_checkpoint
+
+    def _has_output_ahead(self) -> bool:
+        return bool(self._ahead)
 
     @property
     def hides_checkpoint(self) -> bool:

@@ -74,6 +74,25 @@ def test_restart_after_a_failed_task_group(app):
         assert rounds.enqueue(2).result(0) == "done"
 
 
+def test_output_before_steps_that_have_only_failed_is_emitted_again(app):
+    outages = [ConnectionError()]
+
+    def undo():
+        if outages:
+            raise outages.pop()
+
+    @app.workflow(output=str)
+    async def pay(flow):
+        await flow.step("open", int)
+        flow.job.emit("opened")
+        await asyncio.gather(*(flow.step("parse", int, text) for text in "ab"), return_exceptions=True)
+        await flow.step("undo", undo)
+
+    with app.testing():
+        (run := pay.enqueue()).result(3600)
+        assert surviving(run.output()) == ["opened"]
+
+
 def test_output_of_a_lone_step_is_live_until_a_sibling_begins(app):
     seen = []
 

@@ -436,6 +436,13 @@ class OverlappingReplay(Replay):
             call = running_call.get()
             self._shared.emit(items, call.items if call is not None else None, is_muted=self._is_muted())
 
+    def _has_output_ahead(self) -> bool:
+        """The error of an overlapping step has made no output final. Another thread may be taking steps."""
+        with suppress(IndexError):
+            if self._ahead[0].exception is None:  # the common case needs no copy
+                return True
+        return any(each.exception is None or not each.overlaps for each in self._ahead.copy())
+
     def filter_progress(self, update: tuple[float, str | None]) -> bool:
         """See `Replay.filter_progress`."""
         return super().filter_progress(update) and (bool(self._begun) or not self.unused)
