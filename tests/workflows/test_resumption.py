@@ -1,6 +1,9 @@
 """What a resumed workflow reads and reports: cached steps, progress and answers about versions."""
 
+from typing import Annotated
+
 import pytest
+from pydantic import AfterValidator, StringConstraints
 
 from telha_queue.worker import Permanent
 from telha_queue.workflows import history, retry_from
@@ -23,6 +26,37 @@ def test_cached_steps_are_not_read_again_and_share_no_object(queue, clock, monke
     run.run()
     monkeypatch.setattr(history, "decode_step", lambda row: decoded.append(row) or decode(row))
     assert (resume(run, clock).result, len(decoded)) == (b'["changed"]', 2)
+
+
+def test_cached_string_is_shared_only_while_decoding_would_give_the_same(queue, clock):
+    values, suffixes = [], iter("123456")
+
+    def plain() -> str:
+        return "Some text"
+
+    def lower() -> Annotated[str, StringConstraints(to_lower=True)]:
+        return "some text"
+
+    def validated() -> Annotated[str, AfterValidator(lambda text: text + next(suffixes))]:
+        return "some text"
+
+    def flow_function(flow):
+        values.append(flow.step("a", [plain, plain, lower, validated, validated][len(values)]))
+        for _ in range(4):
+            flow.sleep("pause", 1)
+
+    run = Run(queue, flow_function)
+    for _ in range(5):
+        resume(run, clock)
+    assert values == ["Some text", "Some text", "some text", "Some text1", "Some text2"]
+    assert values[1] is values[0]
+
+
+def test_strings_do_not_evict_cached_steps(queue, monkeypatch):
+    monkeypatch.setattr(history, "cache", history._Cache())
+    monkeypatch.setattr(history, "MAX_CACHE_BYTES", 15_000)
+    Run(queue, lambda flow: [flow.step("a", str, "x" * 10_000), flow.sleep("pause", 1)]).run()
+    assert 10_000 < history.cache.size_bytes <= 15_000
 
 
 def test_cache_is_dropped_after_another_worker_has_run_the_steps_again(queue, monkeypatch):
