@@ -319,8 +319,7 @@ class AsyncFlow(_BaseFlow):
     A step that is never awaited ends the workflow with InvalidStep.
 
     Calls of `step` may *overlap*, as under `asyncio.gather` or a `TaskGroup`. A *branch* is an asyncio task that makes
-    such calls. From the first overlap until the workflow's own task makes a call after all branches have ended, and
-    it has awaited those that have failed:
+    such calls. From the first overlap until the workflow's own task makes a call after all branches have ended:
 
     - Each step is stored when it returns, and a replay finds it by its name and arguments. Equal calls from different
       tasks therefore raise InvalidStep. A call with other arguments is new, unless the workflow has gone past these
@@ -330,8 +329,9 @@ class AsyncFlow(_BaseFlow):
     - An error is raised or retried once no step is running, and no step begins meanwhile. One step must therefore
       never wait for another. A stopping worker likewise stores the running steps first.
     - An error counts as handled once a task that has received it calls a step, itself or in a task that it creates
-      afterwards. A task receives an error by catching it, by awaiting its branch when it is raised, or by collecting
-      it later from a task that it has created. If the workflow fails first, the next attempt runs the error's step.
+      afterwards. That also handles the errors of its other failed branches. If the workflow fails before then, the next
+      attempt runs the error's step. A task receives an error by catching it, or by collecting the outcome of a branch
+      that it has created or was awaiting. An `asyncio.Queue` or a shared list does not pass an error on.
     - The attempts are reset once the steps that ran together at the start of an attempt are all stored.
     - The other methods wait until no `step` is in progress, and a suspension stops all branches. Two calls that would
       wait at once raise InvalidStep, as do `added` and `removed` while steps overlap.

@@ -3,6 +3,7 @@
 import asyncio
 from collections import Counter
 from contextlib import nullcontext, suppress
+from contextvars import copy_context
 from dataclasses import dataclass
 from itertools import count
 from random import Random
@@ -43,6 +44,16 @@ async def through_a_helper(tasks):
     return await asyncio.create_task(in_turn(tasks))
 
 
+async def only_the_first(tasks):
+    """A reaction also covers the errors that it has not read."""
+    await asyncio.wait(tasks)
+    return [next(filter(None, (each.exception() for each in tasks)), None)]
+
+
+COLLECTORS = [gathered, waited, in_turn, in_reverse, through_a_helper]
+REACTIONS = ["step", "new task", "new tasks, two deep", "new task with a context"]
+
+
 @dataclass
 class Leaf:
     name: str
@@ -67,13 +78,16 @@ def generate(rng, names, depth=0):
     if rng.random() < (0, 0.5, 1)[depth]:
         steps = rng.randint(1, 3)
         return Leaf(name, steps, rng.choice([None, rng.randrange(steps)]))
+    reaction = rng.choice(REACTIONS) if rng.random() < 0.4 else None
+    children = [generate(rng, names, depth + 1) for _ in range(rng.randint(1, 3))]
+    may_skip_errors = reaction is not None and all(isinstance(each, Leaf) for each in children)
     return Parent(
         name,
-        [generate(rng, names, depth + 1) for _ in range(rng.randint(1, 3))],
+        children,
         rng.choice([1, 2, None]),
         rng.choice([0, 0, 1, 4]),
-        rng.choice([gathered, waited, in_turn, in_reverse, through_a_helper]),
-        rng.choice([None, None, None, None, "step", "new task", "new tasks, two deep"]),
+        rng.choice([*COLLECTORS, only_the_first] if may_skip_errors else COLLECTORS),
+        reaction,
         rng.choice(["first", "group", "own"]),
     )
 
@@ -115,8 +129,10 @@ class Program:
             await self._step(flow, f"undo {node.name}")
         elif node.reaction == "new task":
             await nested()
-        elif node.reaction is not None:
+        elif node.reaction == "new tasks, two deep":
             await asyncio.create_task(nested())
+        elif node.reaction == "new task with a context":
+            await asyncio.create_task(nested(), context=copy_context())
 
     async def _step(self, flow, name, fails=False):
         await self._take_time()

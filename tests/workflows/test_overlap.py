@@ -4,6 +4,7 @@ import asyncio
 import logging
 import threading
 from contextlib import suppress
+from itertools import count
 
 import pytest
 
@@ -387,22 +388,48 @@ def test_own_steps_do_not_handle_the_error_of_a_task_that_is_awaited_later(queue
     assert (run.result(), sorted(tools)) == (["bad"], ["a", "b", "bad", "bad", "c", "slow"])
 
 
-def test_failure_that_is_never_awaited_permits_a_declaration(queue, clock):
-    tools = Tools(bad=[ValueError()])
+def test_steps_after_a_failure_that_is_never_awaited_are_sequential(queue, clock):
+    tools, inputs = Tools(bad=[ValueError()], end=[KeyError()]), count()
 
     async def flow_function(flow):
         background = asyncio.create_task(tools.chain(flow, "bad"))
         await tools.chain(flow, "slow")
         await asyncio.wait([background])
-        if flow.added("call"):
-            await tools.chain(flow, "new")
-        await flow.sleep("pause", 1)
+        if flow.added("charge"):
+            await flow.step("charge", lambda _: tools("charge"), next(inputs))
+        for _ in range(2):
+            await asyncio.gather(tools.chain(flow, "cpu"), tools.chain(flow, "disk"))
+            await flow.sleep("pause", 1)
+        await tools.chain(flow, "end")
 
-    record = finish(Run(queue, flow_function), clock)
-    assert (record.state, record.attempts, tools) == (JobState.COMPLETED, 0, ["bad", "slow", "new"])
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert [tools.count(name) for name in ("bad", "charge", "cpu", "end")] == [1, 1, 2, 2]
 
 
-def test_tasks_that_a_producer_creates_later_do_not_handle_an_error(queue):
+def test_retried_task_gets_no_value_of_the_steps_that_ran_after_its_failure(queue, clock):
+    tools = Tools(bad=[ValueError()])
+
+    async def flow_function(flow):
+        has_passed, has_called = asyncio.Event(), asyncio.Event()
+
+        async def call():
+            if "b" in tools:
+                await has_passed.wait()
+            has_called.set()
+            return await tools.chain(flow, "bad")
+
+        background = asyncio.create_task(call())
+        await tools.chain(flow, "slow", "a", "b")
+        has_passed.set()
+        await has_called.wait()
+        return await tools.chain(flow, "c", "d") + await background
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), run.record.lease_generation) == (["c", "d", "bad"], 2)
+
+
+@pytest.mark.parametrize("compensates", [False, True])
+def test_producer_handles_a_caught_error_only_with_a_step_of_its_own(queue, compensates):
     tools = Tools(a=[Permanent()])
 
     async def flow_function(flow):
@@ -416,16 +443,40 @@ def test_tasks_that_a_producer_creates_later_do_not_handle_an_error(queue):
             slots.release()
 
         async with asyncio.TaskGroup() as group:
-            for name in "abcde":
+            for name in "abcdef":
                 await slots.acquire()
                 group.create_task(consume(name))
+        if errors and compensates:
+            await asyncio.gather(flow.step("undo", int), flow.step("notify", int))
         if errors:
             raise errors[0]
 
     (run := Run(queue, flow_function)).run()
     run.retry()
-    run.result()
-    assert sorted(tools) == [*"aabcde"]
+    expected = (JobState.DEAD, [*"abcdef"]) if compensates else (JobState.COMPLETED, [*"aabcdef"])
+    assert (run.run().state, sorted(tools)) == expected
+
+
+@pytest.mark.parametrize("failing", ["step", "code"])
+def test_reaction_to_one_failed_task_handles_the_error_of_another(queue, failing):
+    tools = Tools(flight=[Permanent()], hotel=[Permanent()])
+
+    async def book_flight(flow):
+        await tools.chain(flow, "slow")
+        return await tools.chain(flow, "flight") if failing == "step" else tools("flight")
+
+    async def flow_function(flow):
+        tasks = [*map(asyncio.create_task, [book_flight(flow), tools.chain(flow, "hotel")])]
+        await asyncio.wait(tasks)
+        try:
+            return [await each for each in tasks]
+        except Permanent:
+            await tools.chain(flow, "undo")
+            raise Permanent("undone") from None
+
+    (run := Run(queue, flow_function)).run()
+    run.retry()
+    assert (run.run().state, tools.count("hotel"), tools.count("undo")) == (JobState.DEAD, 1, 1)
 
 
 @pytest.mark.parametrize("has_factory", [False, True])

@@ -5,8 +5,8 @@ digest. A replay repeats no order of values. It only keeps each error behind the
 
 A *branch* is any asyncio task that calls the flow, other than the workflow's own. A *stretch* begins when two calls are
 in progress at once or, with `unordered_branches`, at any call of a branch. It lasts until the workflow's own task makes
-a call after all branches have ended, and no other task holds an error. Each of its steps is stored when it ends, with
-the next number and with `Step.overlaps`.
+a call after all branches have ended. Each of its steps is stored when it ends, with the next number and with
+`Step.overlaps`.
 
     branches   on the event loop: when a call may begin, store its step or raise its error
     replay     what `Replay` does differently in a stretch

@@ -46,7 +46,7 @@ class Branches:
 
     def __init__(self, replay: OverlappingReplay) -> None:
         self._replay, self._calls = replay, replay.calls
-        self._own_task = asyncio.current_task()
+        self._own_task = replay.raised.own_task = asyncio.current_task()
         self._tasks: set[asyncio.Task[Any]] = set()
         """The branches that have made a call, until they end."""
         self._running: set[FlowCall] = set()
@@ -121,7 +121,7 @@ class Branches:
             self._replay.raise_stored(step)
         except Exception as error:
             if step.overlaps:
-                self._replay.raised.add(error)
+                self._replay.raised.add(error, overlaps=True)
             raise
         finally:
             self._failing.discard(call)
@@ -178,7 +178,7 @@ class Branches:
             self._running.discard(call)
             await self._record_error(call)
             if call.is_branch or self._replay.stretch is not None:
-                self._replay.raised.add(error)
+                self._replay.raised.add(error, overlaps=self._replay.stretch is not None)
             raise
         except BaseException as error:
             if call.task is not None and not call.task.cancelling():  # a timeout around a step is a mistake
@@ -252,7 +252,7 @@ class Branches:
             raise
         except Exception as error:
             if replay.stretch is not None:
-                replay.raised.add(error)
+                replay.raised.add(error, overlaps=True)
             raise
         finally:
             self._follow(call)
@@ -357,7 +357,7 @@ class Branches:
         """Like a call of the flow, for an integration whose steps run in other tasks than its caller's."""
         self._replay.raised.handle()
         if self._follows_all_branches():
-            self._replay.raised.clear()
+            self._replay.raised.on_going_on()
 
     def require_outside_stretch(self, method: str, name: str) -> None:
         """Halt if the answer to a declaration could depend on the order of calls."""
@@ -366,16 +366,10 @@ class Branches:
         if self._replay.stretch is None:
             if has_sibling:
                 self._problem_if_joined = problem
-        elif has_sibling or not self._have_branches_ended():
+        elif has_sibling or not self._follows_all_branches():
             self._replay.halt(InvalidStep(problem))
-        else:  # the next step stores the declaration, and so must end the stretch
-            self._replay.raised.clear()
 
     def _follows_all_branches(self) -> bool:
-        raised = self._replay.raised
-        return self._have_branches_ended() and not (raised and raised.is_any_elsewhere)
-
-    def _have_branches_ended(self) -> bool:
         try:
             return not self.is_in_branch and all(each.done() for each in self._tasks)
         except RuntimeError:  # in a thread
@@ -430,8 +424,6 @@ class Branches:
             if call.task is not None:
                 call.task.cancel()
         self._writer.abandon()
-        if self._replay.stretch is not None:
-            self._replay.raised.collect()  # a later run may await those tasks
         self._notify()
 
 

@@ -44,7 +44,7 @@ class FlowCall:
     """Whether no other call of `AsyncFlow.step` was in progress when it began."""
     turn: tuple[Turns, int] | None = None
     follows_all_branches: bool = False
-    """Whether the workflow's own task makes it, and the flow knows of no other call, living branch or unseen error."""
+    """Whether the workflow's own task makes it, and the flow knows of no other call or living branch."""
     has_sibling: bool = False
     """Whether the flow has seen another branch that is still alive, and that has not created this one."""
     step: Step | None = None

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable
-from contextvars import ContextVar
+from contextvars import Context, ContextVar
 from typing import Any
 
-before_new_task: ContextVar[Callable[[], None] | None] = ContextVar("telha_before_new_task", default=None)
-"""Called in the creator, so the new task inherits the context variables that it sets."""
+before_new_task: ContextVar[Callable[[Context | None], None] | None] = ContextVar("telha_before_new_task", default=None)
+"""Called in the creator, with the context that it has given, if any. Otherwise the new task copies the current one."""
 
 
 class _Factory:
@@ -19,7 +19,7 @@ class _Factory:
 
     def __call__(self, loop: asyncio.AbstractEventLoop, coroutine: Any, /, **options: Any) -> Any:
         if (notify := before_new_task.get()) is not None:
-            notify()
+            notify(options.get("context"))
         if self._previous is None:
             return asyncio.Task(coroutine, loop=loop, **options)
         return self._previous(loop, coroutine, **options)

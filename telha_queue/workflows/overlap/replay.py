@@ -101,11 +101,19 @@ class OverlappingReplay(Replay):
 
     def is_early(self, call: FlowCall) -> bool:
         """Whether a branch's call is new, and has overtaken the call of a step that ran alone. Does not block."""
-        if self.was_cancelled(call) or not self._ahead or not (self.stretch or self.has_unordered_branches):
+        if (
+            self.was_cancelled(call)
+            or not self._ahead
+            or not (self._has_overlapped(call) or self.has_unordered_branches)
+        ):
             return False
         if self._ahead[0].ended_at is None and self.calls:  # see `_enter_stretch`
             return False
         return not _has_step_for(call, chain(self.unused, self._ahead))
+
+    def _has_overlapped(self, call: FlowCall) -> bool:
+        """Whether a branch belongs to a stretch, which may since have ended. It takes no step by position."""
+        return self.stretch is not None or call.after < self.unused.after
 
     def may_have_stored(self, name: str) -> bool:
         """Whether a call may still find a step that has ended. Does not block."""
@@ -157,7 +165,9 @@ class OverlappingReplay(Replay):
                 return step
         was_overtaken = head.number < self._highest
         has_failed_later = (failed := self._history.failed) is not None and identity_of(failed) == identity
-        if self.stretch is not None or was_overtaken or (may_overtake and has_failed_later):  # it is another call's
+        if (
+            self._has_overlapped(self.caller) or was_overtaken or (may_overtake and has_failed_later)
+        ):  # it is another call's
             raise self._mismatch(f"reached {step_type} {name!r}{' with another input' if has_same_name else ''}")
         return None
 
@@ -167,7 +177,7 @@ class OverlappingReplay(Replay):
         Otherwise the input has changed, and takes the step at its position, as in any sequential workflow. A later
         step can have that input by chance: a replay repeats an argument that steps modify, and the attempt's number.
         """
-        if self.stretch is not None:
+        if self._has_overlapped(self.caller):
             return True
         if identity in self._turn_takers or self._order.has_read_attempt:
             return False
@@ -191,7 +201,7 @@ class OverlappingReplay(Replay):
             if self.stretch is not None and not call.is_branch:
                 self.stretch.has_error |= step.follows_cancellation
                 self._end_stretch(step.number - 1, f"reached {step.type} {step.name!r}")
-            self.raised.clear()
+            self.raised.on_going_on()
             if self._shared is not None:
                 self._shared.forget_repeats()
             self._warn_if_alike(call, step)
@@ -205,7 +215,7 @@ class OverlappingReplay(Replay):
         may_skip_unused = step_type != "step" or self.has_error or not self.unused
         if self.stretch is not None and call.follows_all_branches and may_skip_unused:
             follows_cancellation = self.stretch.has_cancellation
-            self.raised.clear()
+            self.raised.on_going_on()
             self.store_errors()
             self._end_stretch(self._last_number, action)
         if step_type != "step" and self.unused.open_step is not None:
@@ -220,8 +230,8 @@ class OverlappingReplay(Replay):
         return step._replace(follows_cancellation=True) if follows_cancellation else step
 
     def _before_step_in_turn(self) -> None:
-        """A step outside a stretch handles every earlier error, and has attempts of its own."""
-        self.raised.clear()
+        """A step outside a stretch handles the earlier errors, and has attempts of its own."""
+        self.raised.on_going_on()
         if not self._resets_attempts:
             self._resets_attempts = True
             self.job._write_rows([], resets_attempts=True)
@@ -266,7 +276,7 @@ class OverlappingReplay(Replay):
         if left and not self.has_error:
             others = f" and {len(left) - 1} more" if len(left) > 1 else ""
             self._report(f"no call has taken the overlapping step {left[0].number} ({left[0].name!r}){others}")
-        self.raised.clear()
+        self.raised.on_going_on()
         self.stretch, self._first_round = None, FirstRound(())
 
     def _skip(self, step: Step) -> None:
@@ -471,7 +481,7 @@ class OverlappingReplay(Replay):
             for call in unended:
                 self.span = call.span
                 self._end_span(error)
-            self.raised.clear()
+            self.raised.close()
             self._checkpoints.before_save = None
             del error  # its traceback refers to this frame
 
@@ -488,13 +498,13 @@ class OverlappingReplay(Replay):
         """Delete the stored errors that the workflow has not handled after all, so that a retry runs their steps.
 
         An error is stored before any other step begins, because that step may be the one that handles it. One that
-        does not overlap is still the last stored step, since another would have emptied `raised`.
+        does not overlap is still the last stored step, since another would have removed it from `raised`.
         """
         raised, withdrawn = [*self.raised.values()], []
         ending = Ending(error, raised)
         for each in raised:
             step = self._failures.stored_step(each.error)
-            if step is not None and each.is_unhandled(ending, overlaps=step.overlaps):
+            if step is not None and each.is_unhandled(ending):
                 withdrawn.append(step)
                 self._failures.withdraw(each.error)
         if withdrawn:
