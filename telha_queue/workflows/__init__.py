@@ -8,7 +8,7 @@ keeps one pending wake job until it ends, and one for a deadline. If a wake job 
 within a day.
 
 Steps are deleted when the job is purged. A process caches 32 MiB of them, and at most 8 MiB of one workflow.
-While there is room, it also keeps as much again of that workflow's values that are strings.
+Within that total, it also caches up to 8 MiB of each workflow's decoded strings.
 """
 
 from telha_queue.workflows.children import ChildFailed, TaskSpec, child_of, parent_id

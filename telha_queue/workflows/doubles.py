@@ -27,7 +27,7 @@ class DoubleFormat:
     """Stands in for a `TypedFormat`. A mock has no return annotation, so it keeps the values that JSON would change."""
 
     has_sets = False
-    calls_functions = True
+    calls_functions = True  # its values must not be cached
 
     def __init__(self, mock: object) -> None:
         self._kept: dict[bytes, object] = vars(mock).setdefault("_telha_values", {})

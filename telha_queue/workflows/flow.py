@@ -328,10 +328,10 @@ class AsyncFlow(_BaseFlow):
       values in a shared list. Use `first` for a race.
     - An error is raised or retried once no step is running, and no step begins meanwhile. One step must therefore
       never wait for another. A stopping worker likewise stores the running steps first.
-    - An error counts as handled once a task that has received it calls a step, itself or in a task that it creates
-      afterwards. That also handles the errors of its other failed branches. If the workflow fails before then, the next
-      attempt runs the error's step. A task receives an error by catching it, or by collecting the outcome of a branch
-      that it has created or was awaiting. An `asyncio.Queue` or a shared list does not pass an error on.
+    - An error is *handled* once a task that has received it calls a step, itself or in a task that it creates later.
+      A task receives an error by catching it, or from a branch that it has created or was awaiting, but not through a
+      queue or a shared list. A reaction to any failure also handles the errors of that task's other failed branches.
+      The call that ends these rules handles all errors. If the workflow fails, its unhandled steps run again.
     - The attempts are reset once the steps that ran together at the start of an attempt are all stored.
     - The other methods wait until no `step` is in progress, and a suspension stops all branches. Two calls that would
       wait at once raise InvalidStep, as do `added` and `removed` while steps overlap.

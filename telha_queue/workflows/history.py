@@ -21,8 +21,8 @@ MAX_CACHE_BYTES = 32 * 2**20
 MAX_WORKFLOW_BYTES = MAX_CACHE_BYTES // 4
 _STEP_BYTES = 500
 """The memory of a decoded step, beyond the size of its row."""
-_TEXT_BYTES = 100
-"""The memory of an entry in `_Prefix.texts`, beyond its string."""
+_STRING_BYTES = 100
+"""The memory of an entry in `_Prefix.strings`, beyond its string."""
 
 
 @dataclass
@@ -31,13 +31,13 @@ class _Prefix:
 
     steps: list[Step] = field(default_factory=list)
     size_bytes: int = _STEP_BYTES
-    texts: dict[int, tuple[Step, object, str]] = field(default_factory=dict)
+    strings: dict[int, tuple[Step, object, str]] = field(default_factory=dict)
     """By step number, the values that are strings, with the format that decoded each. Runs can share those."""
-    text_bytes: int = 0
+    string_bytes: int = 0
 
     @property
     def total_bytes(self) -> int:
-        return self.size_bytes + self.text_bytes
+        return self.size_bytes + self.string_bytes
 
 
 class _Cache:
@@ -49,20 +49,27 @@ class _Cache:
     def reset(self) -> None:
         self._lock = threading.Lock()
         self._prefixes: OrderedDict[bytes, _Prefix] = OrderedDict()
+        self._with_strings: dict[bytes, _Prefix] = {}
         self.size_bytes = 0
 
     def take(self, key: bytes) -> _Prefix | None:
         with self._lock:
+            self._with_strings.pop(key, None)
             if (prefix := self._prefixes.pop(key, None)) is not None:
                 self.size_bytes -= prefix.total_bytes
             return prefix
 
     def put(self, key: bytes, prefix: _Prefix) -> None:
         with self._lock:
-            if self.size_bytes + prefix.total_bytes > MAX_CACHE_BYTES:  # reading a step costs more than decoding it
-                prefix.texts, prefix.text_bytes = {}, 0
             if self._prefixes.setdefault(key, prefix) is prefix:
                 self.size_bytes += prefix.total_bytes
+                self._with_strings[key] = prefix
+            while (
+                self.size_bytes > MAX_CACHE_BYTES and self._with_strings
+            ):  # reading a step costs more than decoding it
+                _, other = self._with_strings.popitem()
+                self.size_bytes -= other.string_bytes
+                other.strings, other.string_bytes = {}, 0
             while self.size_bytes > MAX_CACHE_BYTES:
                 self.size_bytes -= self._prefixes.popitem(last=False)[1].total_bytes
 
@@ -158,22 +165,24 @@ class History:
             self._prefix.steps.append(step)
             self._prefix.size_bytes = size_bytes
 
-    def text_of(self, step: Step, value_format: object) -> str | None:
-        """Return the string that `remember_text` was given for this step and format, if any."""
-        known = self._prefix.texts.get(step.number)
+    def cached_string(self, step: Step, value_format: object) -> str | None:
+        """Return the string that `cache_string` was given for this step and format, if any."""
+        known = self._prefix.strings.get(step.number)
         return known[2] if known is not None and known[0] is step and known[1] is value_format else None
 
-    def remember_text(self, step: Step, value_format: object, text: str) -> None:
+    def cache_string(self, step: Step, value_format: object, string: str) -> None:
         """Cache a step's decoded value, if it fits. A replay then neither decodes it nor hashes it as an argument."""
         prefix = self._prefix
-        text_bytes = prefix.text_bytes + sys.getsizeof(text) + _TEXT_BYTES
-        if self._is_caching and text_bytes <= MAX_WORKFLOW_BYTES:
-            prefix.texts[step.number], prefix.text_bytes = (step, value_format, text), text_bytes
+        string_bytes = prefix.string_bytes + sys.getsizeof(string) + _STRING_BYTES
+        if (replaced := prefix.strings.get(step.number)) is not None:
+            string_bytes -= sys.getsizeof(replaced[2]) + _STRING_BYTES
+        if self._is_caching and string_bytes <= MAX_WORKFLOW_BYTES:
+            prefix.strings[step.number], prefix.string_bytes = (step, value_format, string), string_bytes
 
     def close(self, *, may_resume: bool) -> None:
         """End the run. The cache gets a copy, because a thread of a cancelled async workflow may still add a step."""
         if may_resume and (prefix := self._prefix).steps:
-            cache.put(self._rows.steps, replace(prefix, steps=prefix.steps.copy(), texts=prefix.texts.copy()))
+            cache.put(self._rows.steps, replace(prefix, steps=prefix.steps.copy(), strings=prefix.strings.copy()))
         self._unread = iter(())  # the generator refers to this object
 
 

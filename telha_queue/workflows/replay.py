@@ -324,15 +324,15 @@ class Replay:
         """Decode the value of a stored step, or raise its error. Does not block."""
         if step.exception is not None:
             self.raise_stored(step)
-        if (text := self._history.text_of(step, value_format)) is not None:
-            return text
+        if (string := self._history.cached_string(step, value_format)) is not None:
+            return string
         try:
             value = value_format.decode_accepted(step.value)
         except Exception as error:  # noqa: BLE001  # validators are user code
             reason = explain(error) if isinstance(error, ValueError) else summarize(error)
             self.halt(StepMismatch(f"the stored value of step {step.name!r} does not match its annotation: {reason}"))
         if type(value) is str and not value_format.calls_functions:  # a validator may give another result each time
-            self._history.remember_text(step, value_format, value)
+            self._history.cache_string(step, value_format, value)
         return self.ordered(value) if value_format.has_sets else value
 
     def ordered(self, value: T) -> T:
@@ -365,6 +365,7 @@ class Replay:
         return self._has_output_ahead() or self._halt is not None or self._output.is_at_checkpoint
 
     def _has_output_ahead(self) -> bool:
+        """Whether a stored step that is still ahead has made the output up to here final."""
         return bool(self._ahead)
 
     @property

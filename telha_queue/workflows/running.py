@@ -15,7 +15,7 @@ from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.workflows.checkpoints import Checkpoints
 from telha_queue.workflows.flow import AsyncFlow, Flow, outcome_of
 from telha_queue.workflows.overlap.branches import Branches, awaited_outcome
-from telha_queue.workflows.overlap.new_tasks import before_new_task, report_new_tasks
+from telha_queue.workflows.overlap.new_tasks import before_new_task, install_task_factory
 from telha_queue.workflows.overlap.replay import OverlappingReplay
 from telha_queue.workflows.replay import InvalidStep, Replay, Suspended
 from telha_queue.workflows.restarts import current_arguments
@@ -65,7 +65,7 @@ async def run_workflow_async(
 
     async def call() -> R:
         token, is_cancelled = _flow.set(flow := _TrackedFlow(replay)), False
-        report_new_tasks()
+        install_task_factory()
         new_task_token = before_new_task.set(replay.raised.before_new_task)
         try:
             with ForkBoundary():

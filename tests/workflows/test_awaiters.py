@@ -1,4 +1,4 @@
-"""This module reads asyncio's private attributes, so each Python version must pass this."""
+"""`awaiters` reads asyncio's private attributes, so each Python version must pass this."""
 
 import asyncio
 

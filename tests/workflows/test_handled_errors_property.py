@@ -156,7 +156,10 @@ def test_retry_runs_the_failed_steps_that_nothing_has_reacted_to(number):
 
     @app.workflow(max_attempts=1, unordered_branches=True)
     async def tasks(flow):
-        await program.run(flow, tree)
+        # A step of the workflow's own task would handle every error, if all branches had ended.
+        await (
+            asyncio.create_task(program.run(flow, tree)) if tree.steps_before_collecting else program.run(flow, tree)
+        )
 
     with app.testing():
         handle = tasks.enqueue()
@@ -169,4 +172,5 @@ def test_retry_runs_the_failed_steps_that_nothing_has_reacted_to(number):
         record = handle.record()
     assert program.calls == dict.fromkeys(program.calls, 1) | expected, tree
     assert "StepMismatch" not in (record.last_error or ""), tree
-    assert (record.state.name == "DEAD") == (1 in expected.values()), tree
+    has_handled_error = 1 in expected.values()
+    assert (record.state.name == "DEAD") == has_handled_error, tree

@@ -1,6 +1,7 @@
 """Steps of an async workflow that overlap: matching, errors, waits and the operator's actions."""
 
 import asyncio
+import gc
 import logging
 import threading
 from contextlib import suppress
@@ -372,20 +373,48 @@ def test_retry_does_not_run_a_step_that_a_new_branch_has_compensated(queue, is_t
     assert (run.run().state, tools.count("pay"), tools.count("undo")) == (JobState.DEAD, 1, 1)
 
 
-@pytest.mark.parametrize("waits", [False, True])
-def test_own_steps_do_not_handle_the_error_of_a_task_that_is_awaited_later(queue, clock, waits):
-    tools = Tools(bad=[ValueError()])
+def test_own_step_after_all_branches_handles_their_errors(queue):
+    tools = Tools(bad=[Permanent()])
 
     async def flow_function(flow):
         background = asyncio.create_task(tools.chain(flow, "bad"))
-        await tools.chain(flow, "slow", "a", "b")
-        if waits:
-            await flow.sleep("pause", 1)
-        await tools.chain(flow, "c")
+        await tools.chain(flow, "slow")
+        await asyncio.wait([background])
+        await tools.chain(flow, "unlock")
         return await background
 
+    run = Run(queue, flow_function)
+    assert "retry from step 2" in run.run().last_error
+    retry_from(queue, ACME, run.job_id, 2)
+    assert (run.result(), tools) == (["bad"], ["bad", "slow", "unlock", "bad", "unlock"])
+
+
+def test_error_that_is_replayed_after_its_stretch_stays_handled(queue, clock, caplog):
+    tools = Tools(bad=[Permanent()])
+
+    async def flow_function(flow):
+        is_replay, has_passed = "undo" in tools, asyncio.Event()
+
+        async def late_in_a_replay():
+            if is_replay:
+                await has_passed.wait()
+            await tools.chain(flow, "bad")
+
+        background = asyncio.create_task(late_in_a_replay())
+        await tools.chain(flow, "slow")
+        if not is_replay:
+            await asyncio.wait([background])
+        await tools.chain(flow, "undo")
+        await flow.sleep("pause", 1)
+        has_passed.set()
+        await asyncio.wait([background])
+        raise Permanent("undone") from None
+
     finish(run := Run(queue, flow_function), clock)
-    assert (run.result(), sorted(tools)) == (["bad"], ["a", "b", "bad", "bad", "c", "slow"])
+    run.retry()
+    assert ("undone" in run.run().last_error, tools) == (True, ["bad", "slow", "undo"])
+    gc.collect()
+    assert "never retrieved" not in caplog.text
 
 
 def test_steps_after_a_failure_that_is_never_awaited_are_sequential(queue, clock):
@@ -404,28 +433,6 @@ def test_steps_after_a_failure_that_is_never_awaited_are_sequential(queue, clock
 
     assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
     assert [tools.count(name) for name in ("bad", "charge", "cpu", "end")] == [1, 1, 2, 2]
-
-
-def test_retried_task_gets_no_value_of_the_steps_that_ran_after_its_failure(queue, clock):
-    tools = Tools(bad=[ValueError()])
-
-    async def flow_function(flow):
-        has_passed, has_called = asyncio.Event(), asyncio.Event()
-
-        async def call():
-            if "b" in tools:
-                await has_passed.wait()
-            has_called.set()
-            return await tools.chain(flow, "bad")
-
-        background = asyncio.create_task(call())
-        await tools.chain(flow, "slow", "a", "b")
-        has_passed.set()
-        await has_called.wait()
-        return await tools.chain(flow, "c", "d") + await background
-
-    finish(run := Run(queue, flow_function), clock)
-    assert (run.result(), run.record.lease_generation) == (["c", "d", "bad"], 2)
 
 
 @pytest.mark.parametrize("compensates", [False, True])
@@ -488,6 +495,7 @@ def test_new_tasks_in_an_except_block_handle_its_error(queue, has_factory):
         return asyncio.Task(coroutine, loop=loop, **options)
 
     async def flow_function(flow):
+        # anyio inspects the factory in this way.
         assert not has_factory or asyncio.get_running_loop().get_task_factory().__code__ is factory.__code__
         try:
             await asyncio.gather(tools.chain(flow, "pay"), tools.chain(flow, "hold"))
@@ -504,7 +512,7 @@ def test_new_tasks_in_an_except_block_handle_its_error(queue, has_factory):
         run_due(queue, [task("flow", codec=JSON)(handler)], scope=ACME)
         assert "later steps have handled this error" in run.record.last_error
         run.retry()
-    assert (sorted(tools), created.count("chain")) == (["hold", "notify", "pay", "undo"], 8 * has_factory)
+    assert (sorted(tools), created.count("chain")) == (["hold", "notify", "pay", "undo"], 8 * has_factory)  # in 2 runs
 
 
 def test_retry_runs_a_step_whose_error_gather_returned(queue):
@@ -752,7 +760,9 @@ def test_new_call_of_a_branch_waits_for_the_steps_that_ran_before_it(queue, cloc
         await asyncio.gather(tools.chain(flow, "a"), tools.chain(flow, "b"))
         if is_replay:
             await has_called.wait()
-        await tools.chain(flow, "alone", "alone too")
+        for name in "alone", "alone too", "last":
+            await tools.chain(flow, name)
+            await asyncio.to_thread(int)  # gives the branch a turn
         is_replay = True
         has_run_alone.set()
         await background

@@ -54,9 +54,29 @@ def test_cached_string_is_shared_only_while_decoding_would_give_the_same(queue, 
 
 def test_strings_do_not_evict_cached_steps(queue, monkeypatch):
     monkeypatch.setattr(history, "cache", history._Cache())
-    monkeypatch.setattr(history, "MAX_CACHE_BYTES", 15_000)
-    Run(queue, lambda flow: [flow.step("a", str, "x" * 10_000), flow.sleep("pause", 1)]).run()
-    assert 10_000 < history.cache.size_bytes <= 15_000
+    monkeypatch.setattr(history, "MAX_CACHE_BYTES", 25_000)
+    sizes = []
+    for _ in range(2):
+        Run(queue, lambda flow: [flow.step("a", str, "x" * 10_000), flow.sleep("pause", 1)]).run()
+        sizes.append(history.cache.size_bytes // 1000)
+    assert sizes == [21, 22]  # one step and its string; two steps
+
+
+def test_string_that_is_decoded_again_counts_once(queue, clock, monkeypatch):
+    monkeypatch.setattr(history, "cache", history._Cache())
+
+    def flow_function(flow):
+        def read() -> Annotated[str, StringConstraints(max_length=20_000 + run.record.lease_generation)]:
+            return "x" * 10_000
+
+        flow.step("a", read)
+        flow.wait("go")
+
+    run = Run(queue, flow_function)
+    for _ in range(3):
+        run.run()
+        queue.reschedule(ACME, run.job_id, delay_secs=0)
+    assert (run.record.lease_generation, history.cache.size_bytes // 1000) == (3, 21)
 
 
 def test_cache_is_dropped_after_another_worker_has_run_the_steps_again(queue, monkeypatch):

@@ -37,7 +37,7 @@ def has_unread_exception(future: asyncio.Future[Any]) -> bool:
 
 
 def has_failed(future: asyncio.Future[Any]) -> bool:
-    """Whether a future has ended with an exception. Does not retrieve it."""
+    """Whether a future has ended with an exception. Unless the private attribute is missing, it stays unread."""
     return has_unread_exception(future) or exception_of(future) is not None
 
 

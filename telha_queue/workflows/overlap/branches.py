@@ -34,7 +34,7 @@ That happens after a deploy, or if its branch holds a lock that their branches n
 _after: ContextVar[int] = ContextVar("telha_after_step", default=0)
 """For `FlowCall.after`. A task inherits it from its creator."""
 _lineage: ContextVar[tuple[ref[asyncio.Task[Any]], ...]] = ContextVar("telha_lineage", default=())
-"""The current branch, and those that had made a call before creating it."""
+"""For `FlowCall.has_sibling`: the current branch, and those that had made a call before creating it."""
 
 
 class Branches:
@@ -46,7 +46,7 @@ class Branches:
 
     def __init__(self, replay: OverlappingReplay) -> None:
         self._replay, self._calls = replay, replay.calls
-        self._own_task = replay.raised.own_task = asyncio.current_task()
+        self._own_task = asyncio.current_task()
         self._tasks: set[asyncio.Task[Any]] = set()
         """The branches that have made a call, until they end."""
         self._running: set[FlowCall] = set()
@@ -78,9 +78,8 @@ class Branches:
 
     def take(self, step_type: str, name: str, digest: str = "") -> Step | None:
         """Like `Replay.take`, in the common case that nothing overlaps."""
-        if self._sleepers or asyncio.current_task() is not self._own_task:  # only `stored` wakes the sleepers
-            return None
-        return self._replay.take_in_sequence(step_type, name, digest)
+        is_own_task = asyncio.current_task() is self._own_task
+        return self._replay.take_in_sequence(step_type, name, digest) if is_own_task else None
 
     async def stored(self, step_type: str, name: str, digest: str = "") -> Step | None:
         """Return the stored step of any call, if finding it does not block."""
@@ -120,8 +119,10 @@ class Branches:
             await self._until(self._is_idle, call)
             self._replay.raise_stored(step)
         except Exception as error:
-            if step.overlaps:
-                self._replay.raised.add(error, overlaps=True)
+            if step.overlaps and step.number > self._replay.unused.after:  # the end of its stretch has handled it
+                self._replay.raised.add(error, is_in_stretch=True)
+            elif step.overlaps and call.task is not None:
+                call.task.add_done_callback(exception_of)  # asyncio would log it again in each run
             raise
         finally:
             self._failing.discard(call)
@@ -178,7 +179,7 @@ class Branches:
             self._running.discard(call)
             await self._record_error(call)
             if call.is_branch or self._replay.stretch is not None:
-                self._replay.raised.add(error, overlaps=self._replay.stretch is not None)
+                self._replay.raised.add(error, is_in_stretch=self._replay.stretch is not None)
             raise
         except BaseException as error:
             if call.task is not None and not call.task.cancelling():  # a timeout around a step is a mistake
@@ -217,7 +218,7 @@ class Branches:
         replay = self._replay
         if (stretch := replay.stretch) is None or self._is_closed or replay.job.lost:
             return False
-        return stretch.has_failed_branch or any(each.task is self._own_task for each in [*replay.raised.values()])
+        return stretch.has_failed_branch or any(each.task is self._own_task for each in replay.raised.snapshot())
 
     async def _record_error(self, call: FlowCall) -> None:
         """Record the errors of all siblings together, so that each is raised, in the order of the calls."""
@@ -252,7 +253,7 @@ class Branches:
             raise
         except Exception as error:
             if replay.stretch is not None:
-                replay.raised.add(error, overlaps=True)
+                replay.raised.add(error, is_in_stretch=True)
             raise
         finally:
             self._follow(call)
@@ -357,7 +358,7 @@ class Branches:
         """Like a call of the flow, for an integration whose steps run in other tasks than its caller's."""
         self._replay.raised.handle()
         if self._follows_all_branches():
-            self._replay.raised.on_going_on()
+            self._replay.raised.clear()
 
     def require_outside_stretch(self, method: str, name: str) -> None:
         """Halt if the answer to a declaration could depend on the order of calls."""

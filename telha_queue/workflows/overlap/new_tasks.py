@@ -1,4 +1,4 @@
-"""Tells a run when one of its asyncio tasks creates another, through the task factory of the worker's event loop."""
+"""Notifies a run when one of its asyncio tasks creates another, through the event loop's task factory."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class _Factory:
         return getattr(self._previous, name)
 
 
-def report_new_tasks() -> None:
+def install_task_factory() -> None:
     """Make the running loop call `before_new_task` from now on."""
     loop = asyncio.get_running_loop()
     if not isinstance(factory := loop.get_task_factory(), _Factory):

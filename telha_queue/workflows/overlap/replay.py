@@ -101,18 +101,16 @@ class OverlappingReplay(Replay):
 
     def is_early(self, call: FlowCall) -> bool:
         """Whether a branch's call is new, and has overtaken the call of a step that ran alone. Does not block."""
-        if (
-            self.was_cancelled(call)
-            or not self._ahead
-            or not (self._has_overlapped(call) or self.has_unordered_branches)
-        ):
+        if self.was_cancelled(call) or not self._ahead:
             return False
-        if self._ahead[0].ended_at is None and self.calls:  # see `_enter_stretch`
+        if not (self._began_in_stretch(call) or self.has_unordered_branches):
+            return False
+        if self._ahead[0].ended_at is None and self.calls:  # that wait joins the stretch, since this call overlaps it
             return False
         return not _has_step_for(call, chain(self.unused, self._ahead))
 
-    def _has_overlapped(self, call: FlowCall) -> bool:
-        """Whether a branch belongs to a stretch, which may since have ended. It takes no step by position."""
+    def _began_in_stretch(self, call: FlowCall) -> bool:
+        """Whether a call's branch belongs to a current or ended stretch, and so is never matched by position."""
         return self.stretch is not None or call.after < self.unused.after
 
     def may_have_stored(self, name: str) -> bool:
@@ -165,9 +163,8 @@ class OverlappingReplay(Replay):
                 return step
         was_overtaken = head.number < self._highest
         has_failed_later = (failed := self._history.failed) is not None and identity_of(failed) == identity
-        if (
-            self._has_overlapped(self.caller) or was_overtaken or (may_overtake and has_failed_later)
-        ):  # it is another call's
+        is_another_calls = self._began_in_stretch(self.caller) or was_overtaken or (may_overtake and has_failed_later)
+        if is_another_calls:
             raise self._mismatch(f"reached {step_type} {name!r}{' with another input' if has_same_name else ''}")
         return None
 
@@ -177,7 +174,7 @@ class OverlappingReplay(Replay):
         Otherwise the input has changed, and takes the step at its position, as in any sequential workflow. A later
         step can have that input by chance: a replay repeats an argument that steps modify, and the attempt's number.
         """
-        if self._has_overlapped(self.caller):
+        if self._began_in_stretch(self.caller):
             return True
         if identity in self._turn_takers or self._order.has_read_attempt:
             return False
@@ -201,7 +198,7 @@ class OverlappingReplay(Replay):
             if self.stretch is not None and not call.is_branch:
                 self.stretch.has_error |= step.follows_cancellation
                 self._end_stretch(step.number - 1, f"reached {step.type} {step.name!r}")
-            self.raised.on_going_on()
+            self.raised.clear()
             if self._shared is not None:
                 self._shared.forget_repeats()
             self._warn_if_alike(call, step)
@@ -215,7 +212,7 @@ class OverlappingReplay(Replay):
         may_skip_unused = step_type != "step" or self.has_error or not self.unused
         if self.stretch is not None and call.follows_all_branches and may_skip_unused:
             follows_cancellation = self.stretch.has_cancellation
-            self.raised.on_going_on()
+            self.raised.clear()
             self.store_errors()
             self._end_stretch(self._last_number, action)
         if step_type != "step" and self.unused.open_step is not None:
@@ -230,8 +227,8 @@ class OverlappingReplay(Replay):
         return step._replace(follows_cancellation=True) if follows_cancellation else step
 
     def _before_step_in_turn(self) -> None:
-        """A step outside a stretch handles the earlier errors, and has attempts of its own."""
-        self.raised.on_going_on()
+        """A step outside a stretch handles every earlier error, and has attempts of its own."""
+        self.raised.clear()
         if not self._resets_attempts:
             self._resets_attempts = True
             self.job._write_rows([], resets_attempts=True)
@@ -276,7 +273,7 @@ class OverlappingReplay(Replay):
         if left and not self.has_error:
             others = f" and {len(left) - 1} more" if len(left) > 1 else ""
             self._report(f"no call has taken the overlapping step {left[0].number} ({left[0].name!r}){others}")
-        self.raised.on_going_on()
+        self.raised.clear()
         self.stretch, self._first_round = None, FirstRound(())
 
     def _skip(self, step: Step) -> None:
@@ -386,7 +383,7 @@ class OverlappingReplay(Replay):
         is_progress = self.stretch is None or self._ends_first_round(step)
         if is_failure:
             _, error = self._failures.held[0]
-            is_progress &= not any(each.error is error for each in [*self.raised.values()])  # it may yet be withdrawn
+            is_progress &= not any(each.error is error for each in self.raised.snapshot())  # it may yet be withdrawn
         self._resets_attempts = is_progress
         if self.stretch is not None and is_failure:  # it may be deleted again, so it must make no output final
             step = step._replace(output=0, emitted="")
@@ -447,8 +444,8 @@ class OverlappingReplay(Replay):
             self._shared.emit(items, call.items if call is not None else None, is_muted=self._is_muted())
 
     def _has_output_ahead(self) -> bool:
-        """The error of an overlapping step has made no output final. Another thread may be taking steps."""
-        with suppress(IndexError):
+        """The error of an overlapping step makes no output final, so it does not count."""
+        with suppress(IndexError):  # another thread may be taking steps
             if self._ahead[0].exception is None:  # the common case needs no copy
                 return True
         return any(each.exception is None or not each.overlaps for each in self._ahead.copy())
@@ -481,7 +478,7 @@ class OverlappingReplay(Replay):
             for call in unended:
                 self.span = call.span
                 self._end_span(error)
-            self.raised.close()
+            self.raised.clear()
             self._checkpoints.before_save = None
             del error  # its traceback refers to this frame
 
@@ -498,13 +495,13 @@ class OverlappingReplay(Replay):
         """Delete the stored errors that the workflow has not handled after all, so that a retry runs their steps.
 
         An error is stored before any other step begins, because that step may be the one that handles it. One that
-        does not overlap is still the last stored step, since another would have removed it from `raised`.
+        does not overlap is still the last stored step, since another would have emptied `raised`.
         """
-        raised, withdrawn = [*self.raised.values()], []
+        raised, withdrawn = self.raised.snapshot(), []
         ending = Ending(error, raised)
         for each in raised:
             step = self._failures.stored_step(each.error)
-            if step is not None and each.is_unhandled(ending):
+            if step is not None and each.is_unhandled(ending, overlaps=step.overlaps):
                 withdrawn.append(step)
                 self._failures.withdraw(each.error)
         if withdrawn:
