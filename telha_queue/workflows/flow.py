@@ -328,10 +328,11 @@ class AsyncFlow(_BaseFlow):
       values in a shared list. Use `first` for a race.
     - An error is raised or retried once no step is running, and no step begins meanwhile. One step must therefore
       never wait for another. A stopping worker likewise stores the running steps first.
-    - An error is *handled* once a task that has received it calls a step, itself or in a task that it creates later.
-      A task receives an error by catching it, or from a branch that it has created or was awaiting, but not through a
-      queue or a shared list. A reaction to any failure also handles the errors of that task's other failed branches.
-      The call that ends these rules handles all errors. If the workflow fails, its unhandled steps run again.
+    - An error is *handled* once a task that has received it calls the flow, itself or in a task that it creates later.
+      A task receives an error by catching it, or by retrieving it from a branch that it has created or was awaiting,
+      but not through a queue or a shared list. The workflow's first own call after all branches handles every error.
+    - If the workflow fails with an unhandled error, that step runs again. So do those of other failed branches, unless
+      their creator has called the flow in an `except` block or after receiving another error.
     - The attempts are reset once the steps that ran together at the start of an attempt are all stored.
     - The other methods wait until no `step` is in progress, and a suspension stops all branches. Two calls that would
       wait at once raise InvalidStep, as do `added` and `removed` while steps overlap.

@@ -63,10 +63,10 @@ class _Cache:
         with self._lock:
             if self._prefixes.setdefault(key, prefix) is prefix:
                 self.size_bytes += prefix.total_bytes
-                self._with_strings[key] = prefix
-            while (
-                self.size_bytes > MAX_CACHE_BYTES and self._with_strings
-            ):  # reading a step costs more than decoding it
+                if prefix.strings:
+                    self._with_strings[key] = prefix
+            # Reading a step costs more than decoding its value.
+            while self.size_bytes > MAX_CACHE_BYTES and self._with_strings:
                 _, other = self._with_strings.popitem()
                 self.size_bytes -= other.string_bytes
                 other.strings, other.string_bytes = {}, 0

@@ -99,9 +99,13 @@ class StepFailures:
                 _add_note(error, f"that attribute could not be stored; catch the error inside step {step.name!r}")
 
     def reject_handled(self, error: BaseException | None) -> None:
-        """Raise Permanent if the workflow ends with a handled error."""
+        """Raise Permanent if the workflow ends with a handled error, or a group of those from overlapping steps."""
+        cause, overlapping = error, {id(handled) for step, handled in self._handled if step.overlaps}
+        if isinstance(error, ExceptionGroup) and error.split(lambda each: id(each) in overlapping)[1] is None:
+            while isinstance(cause, ExceptionGroup) and id(cause) not in overlapping:
+                cause = cause.exceptions[0]
         for step, handled in self._handled:
-            if handled is error:  # every further attempt would end the same way
+            if handled is cause:  # every further attempt would end the same way
                 raise Permanent(
                     f"{summarize(handled)}; later steps have handled this error, so to run step {step.name!r} "
                     f"again, retry from step {step.number}"

@@ -373,11 +373,12 @@ def test_retry_does_not_run_a_step_that_a_new_branch_has_compensated(queue, is_t
     assert (run.run().state, tools.count("pay"), tools.count("undo")) == (JobState.DEAD, 1, 1)
 
 
-def test_own_step_after_all_branches_handles_their_errors(queue):
-    tools = Tools(bad=[Permanent()])
+@together
+def test_own_step_after_all_branches_handles_their_errors(queue, together):
+    tools = Tools(bad=[ValueError()])
 
     async def flow_function(flow):
-        background = asyncio.create_task(tools.chain(flow, "bad"))
+        background = asyncio.ensure_future(together(tools.chain(flow, "bad")))
         await tools.chain(flow, "slow")
         await asyncio.wait([background])
         await tools.chain(flow, "unlock")
@@ -386,7 +387,7 @@ def test_own_step_after_all_branches_handles_their_errors(queue):
     run = Run(queue, flow_function)
     assert "retry from step 2" in run.run().last_error
     retry_from(queue, ACME, run.job_id, 2)
-    assert (run.result(), tools) == (["bad"], ["bad", "slow", "unlock", "bad", "unlock"])
+    assert (run.result(), tools) == ([["bad"]], ["bad", "slow", "unlock", "bad", "unlock"])
 
 
 def test_error_that_is_replayed_after_its_stretch_stays_handled(queue, clock, caplog):
@@ -484,6 +485,25 @@ def test_reaction_to_one_failed_task_handles_the_error_of_another(queue, failing
     (run := Run(queue, flow_function)).run()
     run.retry()
     assert (run.run().state, tools.count("hotel"), tools.count("undo")) == (JobState.DEAD, 1, 1)
+
+
+def test_fallback_does_not_handle_the_error_with_which_the_workflow_then_fails(queue, clock):
+    tools = Tools(upload=[ValueError()], cache=[KeyError()])
+
+    async def body(flow):
+        upload = asyncio.create_task(tools.chain(flow, "upload"))
+        await tools.chain(flow, "slow")
+        try:
+            await tools.chain(flow, "cache")
+        except KeyError:
+            await tools.chain(flow, "fetch")
+        return await upload
+
+    async def flow_function(flow):
+        return await asyncio.create_task(body(flow))
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), tools) == (["upload"], ["upload", "slow", "cache", "fetch", "upload"])
 
 
 @pytest.mark.parametrize("has_factory", [False, True])

@@ -46,6 +46,8 @@ class RaisedError:
     """Its task and what was awaiting that when it was raised, followed by the task's other creators."""
     first_creator: int
     """The index in `path` at which those creators begin."""
+    is_covered: bool = False
+    """Whether the workflow has reacted to another failure while this one was unread."""
     _holder_index: int = 0
     """Where the search for `holder` continues."""
 
@@ -77,7 +79,7 @@ class RaisedError:
         """Whether its step must run again, now that the workflow fails."""
         if id(self.error) in ending.own_parts:
             return overlaps or self._has_ended(self.task)
-        if id(self.error) in ending.all_parts:  # the workflow was reacting to it when it failed
+        if id(self.error) in ending.all_parts or self.is_covered:  # the workflow has reacted, and failed otherwise
             return False
         # `asyncio.gather` has dropped or returned it. A library may have caught it, and raised it in an awaiter.
         return overlaps and any(map(self._has_ended, self.path))
@@ -131,7 +133,10 @@ class RaisedErrors(dict[int, RaisedError]):
         """Remove the errors that the current task has received, because it is calling the flow."""
         self._receive()
         for key in _received.get().intersection(self).union(self._unseen_by_task.pop(_current_task(), ())):
-            self.pop(key, None)
+            if (each := self.get(key)) is not None and has_unread_exception(each.holder):
+                each.is_covered = True
+            else:
+                self.pop(key, None)
 
     def _receive(self) -> None:
         """Add the errors that have reached the current task to `_received`."""
@@ -153,7 +158,7 @@ class RaisedErrors(dict[int, RaisedError]):
             self._keys_by_future[task] = [*expected]
 
     def clear(self) -> None:
-        """Drop all errors, whose tracebacks refer to the run."""
+        """Count all errors as handled, and mark their exceptions as retrieved."""
         for each in self.snapshot():
             for future in each.path if each.is_in_stretch else ():
                 exception_of(future)  # the run may end before it awaits that task, which asyncio would log

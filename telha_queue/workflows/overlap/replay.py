@@ -103,14 +103,14 @@ class OverlappingReplay(Replay):
         """Whether a branch's call is new, and has overtaken the call of a step that ran alone. Does not block."""
         if self.was_cancelled(call) or not self._ahead:
             return False
-        if not (self._began_in_stretch(call) or self.has_unordered_branches):
+        if not (self._has_seen_stretch(call) or self.has_unordered_branches):
             return False
         if self._ahead[0].ended_at is None and self.calls:  # that wait joins the stretch, since this call overlaps it
             return False
         return not _has_step_for(call, chain(self.unused, self._ahead))
 
-    def _began_in_stretch(self, call: FlowCall) -> bool:
-        """Whether a call's branch belongs to a current or ended stretch, and so is never matched by position."""
+    def _has_seen_stretch(self, call: FlowCall) -> bool:
+        """Whether a stretch is in progress, or has ended since the call's task was created."""
         return self.stretch is not None or call.after < self.unused.after
 
     def may_have_stored(self, name: str) -> bool:
@@ -163,8 +163,7 @@ class OverlappingReplay(Replay):
                 return step
         was_overtaken = head.number < self._highest
         has_failed_later = (failed := self._history.failed) is not None and identity_of(failed) == identity
-        is_another_calls = self._began_in_stretch(self.caller) or was_overtaken or (may_overtake and has_failed_later)
-        if is_another_calls:
+        if self.stretch is not None or was_overtaken or (may_overtake and has_failed_later):  # it is another call's
             raise self._mismatch(f"reached {step_type} {name!r}{' with another input' if has_same_name else ''}")
         return None
 
@@ -174,7 +173,7 @@ class OverlappingReplay(Replay):
         Otherwise the input has changed, and takes the step at its position, as in any sequential workflow. A later
         step can have that input by chance: a replay repeats an argument that steps modify, and the attempt's number.
         """
-        if self._began_in_stretch(self.caller):
+        if self._has_seen_stretch(self.caller):
             return True
         if identity in self._turn_takers or self._order.has_read_attempt:
             return False
