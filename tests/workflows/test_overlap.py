@@ -74,7 +74,7 @@ def test_steps_run_at_once_and_are_stored_as_they_end(queue, clock, together):
 
 def test_earlier_releases_find_another_name(queue):
     async def flow_function(flow):
-        await asyncio.gather(flow.step("a", int), flow.step("b", int))
+        await asyncio.gather(flow.step("a", int, 1), flow.step("a", int, 2))
 
     (run := Run(queue, flow_function)).result()
     fields = step_fields(queue.data(STEPS_FAMILY).get(Rows(queue, ACME, run.job_id).step(1)))
