@@ -47,7 +47,7 @@ class NullLogger final : public rocksdb::Logger {
   void Logv(const char*, va_list) override {}
 };
 
-// Remembers the background (flush or compaction) error that RocksDB has not recovered from. Thread-safe.
+// Remembers the background (flush or compaction) error until the database is closed. Thread-safe.
 //
 // A compaction that finds no space is not an error while writes can do without it. RocksDB tries again every second.
 class BackgroundErrors : public rocksdb::EventListener {
@@ -62,10 +62,11 @@ class BackgroundErrors : public rocksdb::EventListener {
     if (!error_.IsNoSpace() || !error->IsIOError()) error_ = *error;
     if (failure_ != nullptr) failure_->set_if_first(error_);
   }
-  void OnErrorRecoveryEnd(const rocksdb::BackgroundErrorRecoveryInfo& info) override {
-    if (!info.new_bg_error.ok()) return;
-    std::lock_guard lock(mutex_);
-    error_ = rocksdb::Status();
+
+  // The store recovers by reopening. RocksDB's own recovery can start just after Close() has cancelled it, and Close()
+  // would then wait for free space.
+  void OnErrorRecoveryBegin(rocksdb::BackgroundErrorReason, rocksdb::Status, bool* auto_recovery) override {
+    *auto_recovery = false;
   }
 
   // Call once the database is open, and with null before it is closed.
