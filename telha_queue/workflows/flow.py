@@ -331,8 +331,8 @@ class AsyncFlow(_BaseFlow):
     - An error is *handled* once a task that has received it calls the flow, itself or in a task that it creates later.
       A task receives an error by catching it, or by retrieving it from a branch that it has created or was awaiting,
       but not through a queue or a shared list. The workflow's first own call after all branches handles every error.
-    - If the workflow fails with an unhandled error, that step runs again. So do those of other failed branches, unless
-      their creator has called the flow in an `except` block or after receiving another error.
+    - If the workflow fails with an unhandled error, that step runs again. The failed steps of other branches also run
+      again, unless their creator has called the flow in an `except` block or after receiving another error.
     - The attempts are reset once the steps that ran together at the start of an attempt are all stored.
     - The other methods wait until no `step` is in progress, and a suspension stops all branches. Two calls that would
       wait at once raise InvalidStep, as do `added` and `removed` while steps overlap.

@@ -100,16 +100,22 @@ class StepFailures:
 
     def reject_handled(self, error: BaseException | None) -> None:
         """Raise Permanent if the workflow ends with a handled error, or a group of those from overlapping steps."""
-        cause, overlapping = error, {id(handled) for step, handled in self._handled if step.overlaps}
-        if isinstance(error, ExceptionGroup) and error.split(lambda each: id(each) in overlapping)[1] is None:
-            while isinstance(cause, ExceptionGroup) and id(cause) not in overlapping:
-                cause = cause.exceptions[0]
-        for step, handled in self._handled:
-            if handled is cause:  # every further attempt would end the same way
+        overlapping = {id(handled) for step, handled in self._handled if step.overlaps}
+        members = _members_of(error, overlapping)
+        causes = members if members <= overlapping else {id(error)}
+        for step, handled in sorted(self._handled, key=lambda each: each[0].number):  # a retry repeats the later ones
+            if id(handled) in causes:  # every further attempt would end the same way
                 raise Permanent(
                     f"{summarize(handled)}; later steps have handled this error, so to run step {step.name!r} "
                     f"again, retry from step {step.number}"
                 ) from error
+
+
+def _members_of(error: BaseException | None, leaves: set[int]) -> set[int]:
+    """Return the ids of the errors in a group and its subgroups. One of `leaves` counts as a single error."""
+    if isinstance(error, ExceptionGroup) and id(error) not in leaves:
+        return {member for each in error.exceptions for member in _members_of(each, leaves)}
+    return {id(error)}
 
 
 def _add_note(error: BaseException, note: str) -> None:

@@ -3,6 +3,7 @@
 import asyncio
 import gc
 import logging
+import re
 import threading
 from contextlib import suppress
 from itertools import count
@@ -487,7 +488,8 @@ def test_reaction_to_one_failed_task_handles_the_error_of_another(queue, failing
     assert (run.run().state, tools.count("hotel"), tools.count("undo")) == (JobState.DEAD, 1, 1)
 
 
-def test_fallback_does_not_handle_the_error_with_which_the_workflow_then_fails(queue, clock):
+@pytest.mark.parametrize("sibling", [(), ("first", "second")])
+def test_fallback_does_not_handle_the_error_with_which_the_workflow_then_fails(queue, clock, sibling):
     tools = Tools(upload=[ValueError()], cache=[KeyError()])
 
     async def body(flow):
@@ -497,13 +499,56 @@ def test_fallback_does_not_handle_the_error_with_which_the_workflow_then_fails(q
             await tools.chain(flow, "cache")
         except KeyError:
             await tools.chain(flow, "fetch")
-        return await upload
+        return (await asyncio.gather(tools.chain(flow, *sibling), upload))[1]
 
     async def flow_function(flow):
         return await asyncio.create_task(body(flow))
 
     finish(run := Run(queue, flow_function), clock)
-    assert (run.result(), tools) == (["upload"], ["upload", "slow", "cache", "fetch", "upload"])
+    assert run.result() == ["upload"]
+    assert sorted(tools) == sorted(["upload", "slow", "cache", "fetch", "upload", *sibling])
+
+
+def test_compensation_handles_an_error_that_another_task_has_left_unread(queue):
+    tools = Tools(pay=[ValueError()])
+
+    async def ship_after(flow, payment):
+        await payment
+        await tools.chain(flow, "ship")
+
+    async def order(flow):
+        payment = asyncio.create_task(tools.chain(flow, "pay"))
+        shipment = asyncio.create_task(ship_after(flow, payment))
+        await tools.chain(flow, "slow reserve")
+        try:
+            await payment
+        except ValueError:
+            await tools.chain(flow, "release")
+            raise
+        await shipment
+
+    async def flow_function(flow):
+        await asyncio.gather(order(flow), tools.chain(flow, "other"))
+
+    record = Run(queue, flow_function).run()
+    assert (record.state, tools.count("pay"), tools.count("release")) == (JobState.DEAD, 1, 1)
+
+
+def test_group_of_handled_errors_names_its_earliest_step(queue):
+    tools = Tools(**{"slow late": [ValueError()], "early": [KeyError()]})
+
+    async def flow_function(flow):
+        branches = tools.chain(flow, "first", "slow late"), tools.chain(flow, "early")
+        results = await asyncio.gather(*branches, return_exceptions=True)
+        await tools.chain(flow, "report")
+        if errors := [each for each in results if isinstance(each, Exception)]:
+            raise ExceptionGroup("failed", errors)
+        return results
+
+    run = Run(queue, flow_function)
+    number = int(re.search(r"retry from step (\d+)", run.run().last_error)[1])
+    retry_from(queue, ACME, run.job_id, number)
+    assert run.result() == [["first", "slow late"], ["early"]]
 
 
 @pytest.mark.parametrize("has_factory", [False, True])

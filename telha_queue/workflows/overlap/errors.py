@@ -3,6 +3,9 @@
 An error is first *received* by the task that called its step. When that task ends, the error passes to the task that
 was awaiting it, or else to its creator, once that one has retrieved its exception. A new task inherits what its creator
 has received. A call of the flow *handles* the errors that its task has received; other tasks are siblings.
+
+Such a call only *covers* the errors of that task's other failed branches, which it has yet to retrieve. The step of a
+covered error runs again only if the workflow fails with that error.
 """
 
 from __future__ import annotations
@@ -24,6 +27,8 @@ _creators: ContextVar[tuple[ref[asyncio.Task[Any]], ...]] = ContextVar("telha_cr
 """The task that has created the current one, then its creator, and so on. It may begin with the current task."""
 _received: ContextVar[frozenset[int]] = ContextVar("telha_received_errors", default=frozenset())
 """The keys of the errors that the current task has received. The errors themselves would keep their run alive."""
+_unread: ContextVar[frozenset[int]] = ContextVar("telha_unread_errors", default=frozenset())
+"""The keys of the errors that the current task had yet to retrieve when it received another."""
 _keys = count()
 
 
@@ -128,15 +133,16 @@ class RaisedErrors(dict[int, RaisedError]):
             with suppress(RuntimeError):  # it is the current one
                 context.run(_creators.set, _creators.get())
                 context.run(_received.set, _received.get())
+                context.run(_unread.set, _unread.get())
 
     def handle(self) -> None:
-        """Remove the errors that the current task has received, because it is calling the flow."""
+        """Remove the errors that the current task has received and cover its unread ones, as it calls the flow."""
         self._receive()
         for key in _received.get().intersection(self).union(self._unseen_by_task.pop(_current_task(), ())):
-            if (each := self.get(key)) is not None and has_unread_exception(each.holder):
+            self.pop(key, None)
+        for key in _unread.get():
+            if (each := self.get(key)) is not None:
                 each.is_covered = True
-            else:
-                self.pop(key, None)
 
     def _receive(self) -> None:
         """Add the errors that have reached the current task to `_received`."""
@@ -152,7 +158,8 @@ class RaisedErrors(dict[int, RaisedError]):
             else:
                 arrived.add(key)
         if arrived or caught:  # a reaction to one failure may also undo what the other failed tasks have done
-            arrived.update(key for key, each in expected.items() if each.first_running is task)
+            unread = {key for key, each in expected.items() if each.first_running is task}
+            _unread.set(_unread.get().intersection(self) | unread)
             _received.set(_received.get().intersection(self) | arrived)
         if expected:
             self._keys_by_future[task] = [*expected]
