@@ -329,10 +329,11 @@ class AsyncFlow(_BaseFlow):
     - An error is raised or retried once no step is running, and no step begins meanwhile. One step must therefore
       never wait for another. A stopping worker likewise stores the running steps first.
     - An error is *handled* once a task that has received it calls the flow, itself or in a task that it creates later.
-      A task receives an error by catching it, or by retrieving it from a branch that it has created or was awaiting,
-      but not through a queue or a shared list. The workflow's first own call after all branches handles every error.
+      A task receives an error from its own step, or by retrieving it from a branch that it has created or was awaiting
+      when the branch failed. Any other task must call the flow in the `except` block that catches the error. The
+      workflow's first own call after all branches handles every error.
     - If the workflow fails with an unhandled error, that step runs again. The failed steps of other branches also run
-      again, unless their creator has called the flow in an `except` block or after receiving another error.
+      again, unless the branch's creator has called the flow in an `except` block or after receiving another error.
     - The attempts are reset once the steps that ran together at the start of an attempt are all stored.
     - The other methods wait until no `step` is in progress, and a suspension stops all branches. Two calls that would
       wait at once raise InvalidStep, as do `added` and `removed` while steps overlap.

@@ -4,8 +4,8 @@ An error is first *received* by the task that called its step. When that task en
 was awaiting it, or else to its creator, once that one has retrieved its exception. A new task inherits what its creator
 has received. A call of the flow *handles* the errors that its task has received; other tasks are siblings.
 
-Such a call only *covers* the errors of that task's other failed branches, which it has yet to retrieve. The step of a
-covered error runs again only if the workflow fails with that error.
+If the task is in an `except` block or has received an error, the call also *covers* the unread errors of its other
+branches. The step of a covered error runs again only if the workflow fails with that error.
 """
 
 from __future__ import annotations
