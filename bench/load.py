@@ -134,13 +134,13 @@ def pause(secs: float) -> None:
     threading.Event().wait(secs)
 
 
-def wait_until_idle() -> None:
-    """Wait up to a minute for RocksDB's background threads to go idle, so they do not skew the next timing."""
+def wait_until_idle(cpu_secs: Callable[[], float] = time.process_time) -> None:
+    """Wait up to a minute for a process's background threads to go idle, so they do not skew the next timing."""
     idle = 0
     for _ in range(600):
-        before = time.process_time()
+        before = cpu_secs()
         pause(0.1)
-        idle = idle + 1 if time.process_time() - before < 0.005 else 0
+        idle = idle + 1 if cpu_secs() - before < 0.005 else 0
         if idle == 3:
             return
 

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from bench.load import FILL_BATCH, Measurement, Options, pause
+from bench.load import FILL_BATCH, Measurement, Options, pause, wait_until_idle
 from bench.peers.protocol import expect
 from bench.usage import cpu_secs, total
 from bench.workflows import LIMIT_SECS
@@ -49,6 +49,8 @@ def _measure(options: Options, engine: str, count: int) -> Sample:
             _put_to_sleep(workflows, count)
             processes = _processes(engine, store, worker_pid)
             pause(0 if options.quick else SETTLE_SECS)
+            if not options.quick:  # the load may have left a flush or compaction running
+                wait_until_idle(lambda: total(cpu_secs, store.pids()))
             before = {name: total(cpu_secs, pids()) for name, pids in processes.items()}
             pause(idle_secs)
             for name, pids in processes.items():
