@@ -15,8 +15,8 @@ from telha_queue.worker.execution.forks import ForkBoundary
 from telha_queue.workflows.checkpoints import Checkpoints
 from telha_queue.workflows.flow import AsyncFlow, Flow, outcome_of
 from telha_queue.workflows.overlap.branches import Branches, awaited_outcome
-from telha_queue.workflows.overlap.new_tasks import before_new_task, install_task_factory
 from telha_queue.workflows.overlap.replay import OverlappingReplay
+from telha_queue.workflows.overlap.tasks import install_task_factory, task_observer
 from telha_queue.workflows.replay import InvalidStep, Replay, Suspended
 from telha_queue.workflows.restarts import current_arguments
 
@@ -66,7 +66,7 @@ async def run_workflow_async(
     async def call() -> R:
         token, is_cancelled = _flow.set(flow := _TrackedFlow(replay)), False
         install_task_factory()
-        new_task_token = before_new_task.set(replay.raised.before_new_task)
+        observer_token = task_observer.set(replay.raised)
         try:
             with ForkBoundary():
                 returned = await function(flow, **current_arguments(replay, arguments))
@@ -77,7 +77,7 @@ async def run_workflow_async(
             raise
         finally:
             await flow._branches.close(is_cancelled=is_cancelled)
-            before_new_task.reset(new_task_token)
+            task_observer.reset(observer_token)
             _flow.reset(token)
 
     async def conclude(returned: Any, error: BaseException | None) -> Any:

@@ -2,6 +2,7 @@
 
 import asyncio
 
+import anyio
 import pytest
 
 from telha_queue.workflows.overlap.awaiters import has_failed, has_unread_exception, with_awaiters
@@ -12,6 +13,14 @@ async def in_group(coroutine):
         group.create_task(coroutine)
 
 
+async def in_anyio_group(coroutine):
+    async def run():
+        await coroutine
+
+    async with anyio.create_task_group() as group:
+        group.start_soon(run)
+
+
 WAYS = {
     "await": asyncio.create_task,
     "gather": lambda coroutine: asyncio.gather(asyncio.gather(coroutine), return_exceptions=True),
@@ -19,6 +28,7 @@ WAYS = {
     "wait_for": lambda coroutine: asyncio.wait_for(asyncio.create_task(coroutine), 60),
     "shield": asyncio.shield,
     "group": in_group,
+    "anyio": in_anyio_group,
 }
 
 

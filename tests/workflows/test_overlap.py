@@ -8,6 +8,7 @@ import threading
 from contextlib import suppress
 from itertools import count
 
+import anyio
 import pytest
 
 from telha_queue import JobState, current_flow
@@ -506,7 +507,8 @@ def test_fallback_does_not_handle_the_error_with_which_the_workflow_then_fails(q
 
     finish(run := Run(queue, flow_function), clock)
     assert run.result() == ["upload"]
-    assert sorted(tools) == sorted(["upload", "slow", "cache", "fetch", "upload", *sibling])
+    assert [name for name in tools if name not in sibling] == ["upload", "slow", "cache", "fetch", "upload"]
+    assert [name for name in tools if name in sibling] == [*sibling]
 
 
 def test_compensation_handles_an_error_that_another_task_has_left_unread(queue):
@@ -532,6 +534,107 @@ def test_compensation_handles_an_error_that_another_task_has_left_unread(queue):
 
     record = Run(queue, flow_function).run()
     assert (record.state, tools.count("pay"), tools.count("release")) == (JobState.DEAD, 1, 1)
+
+
+async def _awaited(tasks):
+    try:
+        return [await each for each in tasks]
+    except Permanent as error:
+        return [error]
+
+
+async def _until_done(future):
+    """Wait without awaiting it."""
+    while not future.done():
+        await asyncio.sleep(0.001)
+
+
+async def _polled(tasks):
+    await _until_done(tasks[0])
+    return [tasks[0].exception()]
+
+
+@pytest.mark.parametrize("errors_of", [_awaited, _polled, _gathered, _waited, _shielded, _timed, _grouped])
+@pytest.mark.parametrize("is_late", [False, True])
+@pytest.mark.parametrize("compensates", [False, True])
+def test_error_is_handled_by_any_task_that_reads_it_and_by_no_other(queue, errors_of, is_late, compensates):
+    tools = Tools(pay=[Permanent()])
+
+    async def settle(flow, payment, is_settled):
+        [error] = await errors_of([payment])
+        if compensates and isinstance(error, Exception):
+            await asyncio.gather(tools.chain(flow, "undo"))
+        is_settled.set()
+        return error
+
+    async def sibling(flow, is_settled):
+        await is_settled.wait()
+        await tools.chain(flow, "other")
+
+    async def order(flow):
+        payment, is_settled = asyncio.create_task(tools.chain(flow, "pay")), asyncio.Event()
+        first_awaiter = asyncio.create_task(asyncio.wait([payment]))
+        await (_until_done(payment) if is_late else asyncio.sleep(0))
+        error, *_ = await asyncio.gather(settle(flow, payment, is_settled), sibling(flow, is_settled), first_awaiter)
+        if isinstance(error, Exception):
+            raise error
+
+    async def flow_function(flow):
+        await asyncio.gather(order(flow), tools.chain(flow, "hold"))
+
+    (run := Run(queue, flow_function)).run()
+    run.retry()
+    expected = (JobState.DEAD, 1, 1) if compensates else (JobState.COMPLETED, 2, 0)
+    assert (run.run().state, tools.count("pay"), tools.count("undo")) == expected
+
+
+async def _caught(flow, tools, errors):
+    try:
+        await tools.chain(flow, "pay")
+    except Permanent as error:
+        errors.append(error)
+
+
+async def _caught_in_anyio_group(flow, tools, errors):
+    async with anyio.create_task_group() as group:
+        group.start_soon(_caught, flow, tools, errors)
+        group.start_soon(tools.chain, flow, "slow")
+
+
+async def _caught_and_awaited_later(flow, tools, errors):
+    payment = asyncio.create_task(_caught(flow, tools, errors))
+    await asyncio.gather(tools.chain(flow, "slow"), _until_done(payment))
+    await payment
+
+
+@pytest.mark.parametrize("pay", [_caught_in_anyio_group, _caught_and_awaited_later])
+def test_new_tasks_handle_an_error_that_an_awaited_branch_has_caught(queue, pay):
+    tools = Tools(pay=[Permanent()])
+
+    async def flow_function(flow):
+        await pay(flow, tools, errors := [])
+        if errors:
+            await asyncio.gather(tools.chain(flow, "undo"), tools.chain(flow, "notify"))
+            raise errors[0]
+
+    (run := Run(queue, flow_function)).run()
+    run.retry()
+    assert (run.run().state, tools.count("pay"), tools.count("undo")) == (JobState.DEAD, 1, 1)
+
+
+def test_task_that_is_gathered_with_a_caught_error_is_a_sibling(queue):
+    tools = Tools(pay=[Permanent()])
+
+    async def flow_function(flow):
+        payment = asyncio.create_task(_caught(flow, tools, errors := []))
+        await asyncio.gather(tools.chain(flow, "slow"), _until_done(payment))
+        await asyncio.gather(payment, tools.chain(flow, "other"), tools.chain(flow, "more"))
+        if errors:
+            raise errors[0]
+
+    (run := Run(queue, flow_function)).run()
+    run.retry()
+    assert (run.run().state, tools.count("pay"), tools.count("other")) == (JobState.COMPLETED, 2, 1)
 
 
 def test_group_of_handled_errors_names_its_earliest_step(queue):

@@ -16,6 +16,6 @@ a call after all branches have ended. Each of its steps is stored when it ends, 
     writes     runs the calls that may block in a thread, one at a time
     errors     which errors the workflow has reacted to
     awaiters   which tasks await a branch
-    new_tasks  reports the creation of each task
+    tasks      reports each task that is created or read
     calls      the state of one call
 """

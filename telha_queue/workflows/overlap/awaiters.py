@@ -14,6 +14,10 @@ from functools import partial
 from typing import Any
 
 from telha_queue.workflows.overlap.calls import branch_turns
+from telha_queue.workflows.overlap.tasks import exception_of
+
+_MODULES_WITH_CLOSURES = ("asyncio.tasks", "anyio._backends._asyncio")
+"""Those of `gather`, `shield` and `wait`, and of anyio's task group."""
 
 
 def with_awaiters(task: asyncio.Task[Any]) -> list[asyncio.Future[Any]]:
@@ -41,23 +45,20 @@ def has_failed(future: asyncio.Future[Any]) -> bool:
     return has_unread_exception(future) or exception_of(future) is not None
 
 
-def exception_of(future: asyncio.Future[Any]) -> BaseException | None:
-    """Retrieve the exception with which a future has ended, if any."""
-    return future.exception() if future.done() and not future.cancelled() else None
-
-
 def _notified_by(future: asyncio.Future[Any]) -> Iterator[asyncio.Future[Any]]:
     """Yield the futures that a future's callbacks refer to."""
     for callback, _context in getattr(future, "_callbacks", None) or ():
-        yield from (each for each in _referents(callback) if isinstance(each, asyncio.Future))
+        for each in _referents(callback):
+            # A task group has this future once its block has ended.
+            if isinstance(found := getattr(each, "_on_completed_fut", each), asyncio.Future):
+                yield found
 
 
 def _referents(callback: object) -> Iterator[object]:
-    owner = getattr(callback, "__self__", None)
-    yield getattr(owner, "_on_completed_fut", owner)  # a `TaskGroup` whose block has ended, or `await`
+    yield getattr(callback, "__self__", None)  # `await` and `TaskGroup`
     if isinstance(callback, partial):  # `wait_for`
         yield from callback.args
-    elif getattr(callback, "__module__", None) == "asyncio.tasks":  # `gather`, `shield` and `wait`
+    elif getattr(callback, "__module__", None) in _MODULES_WITH_CLOSURES:
         for cell in getattr(callback, "__closure__", None) or ():
             with suppress(ValueError):  # not yet assigned
                 yield cell.cell_contents

@@ -14,9 +14,10 @@ from weakref import ref
 
 from telha_queue.worker.monitoring import tracing
 from telha_queue.workflows.inputs import Call
-from telha_queue.workflows.overlap.awaiters import exception_of, has_failed
+from telha_queue.workflows.overlap.awaiters import has_failed
 from telha_queue.workflows.overlap.calls import FlowCall, branch_position, branch_turns, running_call
 from telha_queue.workflows.overlap.replay import ONE_AT_A_TIME, OverlappingReplay
+from telha_queue.workflows.overlap.tasks import exception_of
 from telha_queue.workflows.overlap.writes import Writes
 from telha_queue.workflows.replay import InvalidStep, Suspended
 from telha_queue.workflows.steps import Step

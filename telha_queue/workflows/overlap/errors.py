@@ -1,8 +1,9 @@
 """Follows the errors of steps from task to task, to tell which of them the workflow has reacted to.
 
 An error is first *received* by the task that called its step. When that task ends, the error passes to the task that
-was awaiting it, or else to its creator, once that one has retrieved its exception. A new task inherits what its creator
-has received. A call of the flow *handles* the errors that its task has received; other tasks are siblings.
+was awaiting it, or else to its creator, once its exception has been retrieved. Any other task that reads it receives
+the error too. A new task inherits what its creator has received. A call of the flow *handles* the errors that its task
+has received; other tasks are siblings.
 
 If the task is in an `except` block or has received an error, the call also *covers* the unread errors of its other
 branches. The step of a covered error runs again only if the workflow fails with that error.
@@ -15,13 +16,18 @@ import sys
 from collections.abc import Container, Iterable
 from contextlib import suppress
 from contextvars import Context, ContextVar
-from dataclasses import dataclass
-from itertools import count
+from dataclasses import dataclass, field
+from itertools import count, takewhile
 from typing import Any
 from weakref import ref
 
-from telha_queue.workflows.overlap.awaiters import current_with_awaiters, exception_of, has_failed, has_unread_exception
-from telha_queue.workflows.overlap.calls import running_call
+from telha_queue.workflows.overlap.awaiters import (
+    current_with_awaiters,
+    has_failed,
+    has_unread_exception,
+    with_awaiters,
+)
+from telha_queue.workflows.overlap.tasks import current_task, exception_of, readers_of
 
 _creators: ContextVar[tuple[ref[asyncio.Task[Any]], ...]] = ContextVar("telha_creators", default=())
 """The task that has created the current one, then its creator, and so on. It may begin with the current task."""
@@ -51,6 +57,8 @@ class RaisedError:
     """Its task and what was awaiting that when it was raised, followed by the task's other creators."""
     first_creator: int
     """The index in `path` at which those creators begin."""
+    readers: dict[object, int] = field(default_factory=dict)
+    """The tasks that read one on its path, directly or through others, each with the index of that one."""
     is_covered: bool = False
     """Whether the workflow has reacted to another failure while this one was unread."""
     _holder_index: int = 0
@@ -80,6 +88,10 @@ class RaisedError:
         index = self.path.index(self.holder)
         return index >= self.first_creator and not any(map(has_failed, self.path[:index]))
 
+    def is_read_by(self, task: asyncio.Task[Any] | None) -> bool:
+        """Whether a task has read one that this error has left."""
+        return task in self.readers and self.readers[task] < self.path.index(self.holder)
+
     def is_unhandled(self, ending: Ending, *, overlaps: bool) -> bool:
         """Whether its step must run again, now that the workflow fails."""
         if id(self.error) in ending.own_parts:
@@ -103,9 +115,7 @@ class RaisedErrors(dict[int, RaisedError]):
 
     def __init__(self) -> None:
         self._keys_by_future: dict[object, list[int]] = {}
-        """The errors that may yet reach each future, so that a call does not visit those of thousands of siblings."""
-        self._unseen_by_task: dict[object, list[int]] = {}
-        """The errors that a task's own call handles, but that its new tasks do not inherit. See `may_be_unseen`."""
+        """The errors that may reach each future, so that a call does not visit those of thousands of siblings."""
 
     def snapshot(self) -> list[RaisedError]:
         """Return the errors."""
@@ -120,12 +130,12 @@ class RaisedErrors(dict[int, RaisedError]):
         self[key := next(_keys)] = raised = RaisedError(error, is_in_stretch, [*(awaited | creators)], len(awaited))
         for future in raised.path:
             self._keys_by_future.setdefault(future, []).append(key)
+            for reader in readers_of(future):
+                self._add_reader(key, future, reader)
 
     def before_new_task(self, context: Context | None) -> None:
         """Let the task that the current one is creating inherit its errors and its creators."""
-        if running_call.get() is not None:  # the tasks of a step's function call no step
-            return
-        if (task := _current_task()) is not None and ref(task) not in (creators := _creators.get())[:1]:
+        if (task := current_task()) is not None and ref(task) not in (creators := _creators.get())[:1]:
             _creators.set((ref(task), *(each for each in creators if each() is not None)))
         if self:
             self._receive()
@@ -135,34 +145,52 @@ class RaisedErrors(dict[int, RaisedError]):
                 context.run(_received.set, _received.get())
                 context.run(_unread.set, _unread.get())
 
+    def on_new_reader(self, task: asyncio.Task[Any], reader: asyncio.Task[Any]) -> None:
+        """Let the errors that may reach a task also reach its reader."""
+        for key in self._keys_by_future.get(task, ()):
+            self._add_reader(key, task, reader)
+
+    def _add_reader(self, key: int, source: asyncio.Future[Any], reader: asyncio.Task[Any]) -> None:
+        if (raised := self.get(key)) is None:
+            return
+        index = raised.path.index(source) if source in raised.path else raised.readers[source]
+        raised.readers.setdefault(reader, index)
+        for future in takewhile(lambda each: each not in raised.path, with_awaiters(reader)):
+            raised.readers.setdefault(future, index)
+            self._keys_by_future.setdefault(future, []).append(key)
+
     def handle(self) -> None:
         """Remove the errors that the current task has received and cover its unread ones, as it calls the flow."""
-        self._receive()
-        for key in _received.get().intersection(self).union(self._unseen_by_task.pop(_current_task(), ())):
+        unseen = self._receive()
+        for key in _received.get().intersection(self) | unseen:
             self.pop(key, None)
         for key in _unread.get():
             if (each := self.get(key)) is not None:
                 each.is_covered = True
 
-    def _receive(self) -> None:
-        """Add the errors that have reached the current task to `_received`."""
+    def _receive(self) -> set[int]:
+        """Add the errors that have reached the current task to `_received`.
+
+        Returns those that it holds but may not have seen, which its own call handles and its new tasks do not inherit.
+        """
         if _received.get().issuperset(self):
-            return
-        task, arrived = _current_task(), set()
+            return set()
+        task, arrived, unseen = current_task(), set[int](), set[int]()
         if caught := _parts_of(sys.exception()):
             arrived = {key for key, each in self.copy().items() if id(each.error) in caught}
         expected = {key: each for key in self._keys_by_future.pop(task, ()) if (each := self.get(key)) is not None}
-        for key in [key for key, each in expected.items() if each.holder is task]:
-            if expected.pop(key).may_be_unseen:
-                self._unseen_by_task.setdefault(task, []).append(key)
-            else:
+        for key, each in expected.items():
+            if each.is_read_by(task):
                 arrived.add(key)
+            elif each.holder is task:
+                (unseen if each.may_be_unseen else arrived).add(key)
         if arrived or caught:  # a reaction to one failure may also undo what the other failed tasks have done
-            unread = {key for key, each in expected.items() if each.first_running is task}
+            unread = {key for key, each in expected.items() if each.first_running is task} - unseen
             _unread.set(_unread.get().intersection(self) | unread)
             _received.set(_received.get().intersection(self) | arrived)
         if expected:
             self._keys_by_future[task] = [*expected]
+        return unseen
 
     def clear(self) -> None:
         """Count all errors as handled, and mark their exceptions as retrieved."""
@@ -170,14 +198,7 @@ class RaisedErrors(dict[int, RaisedError]):
             for future in each.path if each.is_in_stretch else ():
                 exception_of(future)  # the run may end before it awaits that task, which asyncio would log
         super().clear()
-        self._keys_by_future, self._unseen_by_task = {}, {}
-
-
-def _current_task() -> asyncio.Task[Any] | None:
-    try:
-        return asyncio.current_task()
-    except RuntimeError:  # in a thread
-        return None
+        self._keys_by_future = {}
 
 
 def _parts_of(error: BaseException | None, leaves: Container[int] = ()) -> set[int]:
