@@ -91,6 +91,8 @@ async def run_workflow_async(
         finally:
             del error  # its traceback refers to this frame
 
+    if (loop := asyncio.get_running_loop()).get_exception_handler() is None:
+        loop.set_exception_handler(_log_unless_suspended)
     with Checkpoints(job) as checkpoints:
         begin_run = partial(
             OverlappingReplay,
@@ -105,6 +107,17 @@ async def run_workflow_async(
             if not replay.has_restarted:
                 return value
             replay = await asyncio.to_thread(begin_run, follows_restart=True)
+
+
+def _log_unless_suspended(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
+    """A suspension unwinds tasks that the workflow has yet to await, which asyncio would report as errors."""
+    error = context.get("exception")
+    if isinstance(error, BaseExceptionGroup):
+        is_suspension = error.split(Suspended)[1] is None
+    else:
+        is_suspension = isinstance(error, Suspended)
+    if not is_suspension:
+        loop.default_exception_handler(context)
 
 
 def _tracked(method: Any) -> Any:

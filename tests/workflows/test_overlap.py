@@ -1107,3 +1107,20 @@ def test_current_flow_is_that_of_the_running_workflow(queue):
     assert Run(queue, flow_function).result() == [True, 7]
     with pytest.raises(JobError, match="no async workflow is running"):
         current_flow()
+
+
+@together
+def test_asyncio_logs_errors_but_no_suspension(queue, caplog, together):
+    async def when_cancelled(clean_up):
+        try:
+            await asyncio.Event().wait()
+        finally:
+            await clean_up()
+
+    async def flow_function(flow):
+        _unread = asyncio.create_task(when_cancelled(lambda: Tools(a=[ValueError()]).call("a")))
+        await asyncio.gather(when_cancelled(lambda: together(flow.step("clean up", int))), flow.wait("approval"))
+
+    assert Run(queue, flow_function).run().state is JobState.PENDING
+    gc.collect()
+    assert [each.exc_info[0] for each in caplog.records if each.name == "asyncio"] == [ValueError]

@@ -279,7 +279,7 @@ class Branches:
     def _on_branch_ended(self, task: asyncio.Task[Any]) -> None:
         self._tasks.discard(task)
         if self._is_closed or self._replay.is_ending:
-            exception_of(task)  # keeps asyncio from logging Suspended for a task that is never awaited
+            exception_of(task)  # the run may end before it awaits the task, whose error asyncio would then log
         if (stretch := self._replay.stretch) is not None:
             stretch.has_cancellation |= task.cancelled() and stretch.has_error
             if has_failed(task):

@@ -327,3 +327,16 @@ def test_other_ways_to_run(queue, method):
             return run.result.output
 
     assert (replayed(queue, workflow)[0], a.calls) == ('{"a":"a1","b":"b1"}', 1)
+
+
+def test_suspension_is_not_logged_for_a_run_that_has_yet_to_be_awaited(queue):
+    tool = Tool(Counted("refund").tool, requires_approval=True)
+    first = Script("refund").agent(tool, capabilities=[HandleDeferredToolCalls(handler=approve)])
+    second = Script(*"aaaaa").agent(Counted("a").tool, name="other")
+
+    async def workflow(flow):
+        runs = [asyncio.create_task(each.run("x")) for each in (first, second)]
+        await asyncio.wait(runs)
+        return [each.result().output for each in runs]
+
+    assert Run(queue, workflow).run().state is JobState.PENDING
