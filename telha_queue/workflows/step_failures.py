@@ -103,7 +103,8 @@ class StepFailures:
         overlapping = {id(handled) for step, handled in self._handled if step.overlaps}
         members = _members_of(error, overlapping)
         causes = members if members <= overlapping else {id(error)}
-        for step, handled in sorted(self._handled, key=lambda each: each[0].number):  # a retry repeats the later ones
+        # Name the earliest step: retrying from it also repeats the later ones.
+        for step, handled in sorted(self._handled, key=lambda each: each[0].number):
             if id(handled) in causes:  # every further attempt would end the same way
                 raise Permanent(
                     f"{summarize(handled)}; later steps have handled this error, so to run step {step.name!r} "

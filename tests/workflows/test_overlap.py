@@ -1118,8 +1118,9 @@ def test_asyncio_logs_errors_but_no_suspension(queue, caplog, together):
             await clean_up()
 
     async def flow_function(flow):
-        _unread = asyncio.create_task(when_cancelled(lambda: Tools(a=[ValueError()]).call("a")))
+        unread = asyncio.create_task(when_cancelled(lambda: Tools(a=[ValueError()]).call("a")))
         await asyncio.gather(when_cancelled(lambda: together(flow.step("clean up", int))), flow.wait("approval"))
+        await unread
 
     assert Run(queue, flow_function).run().state is JobState.PENDING
     gc.collect()

@@ -17,7 +17,7 @@ from telha_queue.workflows.overlap.calls import branch_turns
 from telha_queue.workflows.overlap.tasks import exception_of
 
 _MODULES_WITH_CLOSURES = ("asyncio.tasks", "anyio._backends._asyncio")
-"""Those of `gather`, `shield` and `wait`, and of anyio's task group."""
+"""The modules that define the callbacks of `gather`, `shield`, `wait` and anyio's task group."""
 
 
 def with_awaiters(task: asyncio.Task[Any]) -> list[asyncio.Future[Any]]:

@@ -1,12 +1,12 @@
 """Follows the errors of steps from task to task, to tell which of them the workflow has reacted to.
 
 An error is first *received* by the task that called its step. When that task ends, the error passes to the task that
-was awaiting it, or else to its creator, once its exception has been retrieved. Any other task that reads it receives
-the error too. A new task inherits what its creator has received. A call of the flow *handles* the errors that its task
-has received; other tasks are siblings.
+was awaiting it, or else to its creator, once its exception has been retrieved. Any other task that *reads* the ended
+task, by awaiting it or retrieving its outcome, receives the error too. A new task inherits what its creator has
+received. A call of the flow *handles* the errors that its task has received; other tasks are siblings.
 
-If the task is in an `except` block or has received an error, the call also *covers* the unread errors of its other
-branches. The step of a covered error runs again only if the workflow fails with that error.
+If the calling task is in an `except` block or has received an error, the call also *covers* the unread errors of its
+other branches. The step of a covered error runs again only if the workflow fails with that error.
 """
 
 from __future__ import annotations
@@ -58,7 +58,7 @@ class RaisedError:
     first_creator: int
     """The index in `path` at which those creators begin."""
     readers: dict[object, int] = field(default_factory=dict)
-    """The tasks that read one on its path, directly or through others, each with the index of that one."""
+    """Maps each direct or indirect reader of a task in `path` to that task's index."""
     is_covered: bool = False
     """Whether the workflow has reacted to another failure while this one was unread."""
     _holder_index: int = 0
@@ -89,7 +89,7 @@ class RaisedError:
         return index >= self.first_creator and not any(map(has_failed, self.path[:index]))
 
     def is_read_by(self, task: asyncio.Task[Any] | None) -> bool:
-        """Whether a task has read one that this error has left."""
+        """Whether `task` has read a task that precedes `holder` in `path`."""
         return task in self.readers and self.readers[task] < self.path.index(self.holder)
 
     def is_unhandled(self, ending: Ending, *, overlaps: bool) -> bool:
@@ -171,7 +171,7 @@ class RaisedErrors(dict[int, RaisedError]):
     def _receive(self) -> set[int]:
         """Add the errors that have reached the current task to `_received`.
 
-        Returns those that it holds but may not have seen, which its own call handles and its new tasks do not inherit.
+        Returns the keys of held errors that it may not have seen. Its call handles them; new tasks do not inherit them.
         """
         if _received.get().issuperset(self):
             return set()

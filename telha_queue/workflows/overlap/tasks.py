@@ -14,7 +14,7 @@ class TaskObserver(Protocol):
     """What a run does when its tasks create or read others. The tasks of a step's function are not observed."""
 
     def before_new_task(self, context: Context | None) -> None:
-        """Called in the creator, with the context that it has given, if any. Otherwise the task copies its context."""
+        """Called in the creator. If `context` is None, the new task copies the creator's context."""
 
     def on_new_reader(self, task: asyncio.Task[Any], reader: asyncio.Task[Any]) -> None:
         """Called when `reader` is added to `readers_of(task)`."""
@@ -51,7 +51,7 @@ def current_task() -> asyncio.Task[Any] | None:
 
 
 class ObservedTask(asyncio.Task[Any]):
-    """Records its readers. A plain task keeps no trace of one that arrives after it has ended."""
+    """Records its readers. A plain task does not record reads after its end."""
 
     def __init__(self, coroutine: Any, **options: Any) -> None:
         self.readers: set[asyncio.Task[Any]] = set()
@@ -75,7 +75,7 @@ class ObservedTask(asyncio.Task[Any]):
     def add_done_callback(self, callback: Callable[[Any], object], /, **options: Any) -> None:
         """See `asyncio.Task`. This is how `gather` and `wait` read a task."""
         reader = current_task()
-        if self.done():  # not at once, since `gather` may go on to create siblings
+        if self.done():  # defer the read, because `gather` may still create siblings
             self.get_loop().call_soon(self._add_reader, reader)
         elif id(reader) != self._creator_id:  # a `TaskGroup` adds one to each task, and does not read its result
             self._add_reader(reader)
