@@ -1,4 +1,4 @@
-"""In a random tree of tasks, a retry runs a failed step exactly if no task above it has reacted to its error."""
+"""Among random tasks, a retry runs a failed step exactly if no task that received its error has reacted to it."""
 
 import asyncio
 from collections import Counter
@@ -174,3 +174,64 @@ def test_retry_runs_the_failed_steps_that_nothing_has_reacted_to(number):
     assert "StepMismatch" not in (record.last_error or ""), tree
     has_handled_error = 1 in expected.values()
     assert (record.state.name == "DEAD") == has_handled_error, tree
+
+
+async def shielded(tasks):
+    return await in_turn([*map(asyncio.shield, tasks)])
+
+
+async def after_their_end(tasks):
+    await asyncio.wait(tasks)
+    return await gathered(tasks)
+
+
+async def without_reading(tasks):
+    await asyncio.wait(tasks)
+
+
+async def giving_up(tasks):
+    for each in tasks:
+        asyncio.shield(each).cancel()
+    await asyncio.wait(tasks)
+
+
+READERS = [gathered, in_turn, through_a_helper, shielded, after_their_end]
+
+
+@pytest.mark.parametrize("number", range(scaled(60)))
+def test_in_a_graph_of_tasks_only_direct_and_indirect_readers_handle_an_error(number):
+    rng = Random(f"{SEED} {number}")
+    program, app = Program(rng), App("unused")
+    nodes, receivers = {}, {0}
+    for node in range(1, rng.randint(2, 8)):
+        dependencies = rng.sample(range(node), min(node, rng.randint(1, 2)))
+        wait = rng.choice(rng.choice([READERS, [without_reading, giving_up]]))
+        nodes[node] = wait, dependencies
+        if wait in READERS and receivers.intersection(dependencies):
+            receivers.add(node)
+    with_step = {node for node in nodes if rng.random() < 0.4}
+
+    @app.workflow(max_attempts=1, unordered_branches=True)
+    async def graph(flow):
+        async def run(node):
+            if node == 0:
+                await asyncio.to_thread(int)  # lets the others give up first
+                await program._step(flow, "pay", fails=True)
+                return
+            wait, dependencies = nodes[node]
+            await wait([tasks[each] for each in dependencies])
+            if node in with_step:
+                await program._step(flow, str(node))
+
+        tasks = [asyncio.create_task(run(node)) for node in (0, *nodes)]
+        if error := (await gathered(tasks))[0]:
+            raise error
+
+    with app.testing():
+        with pytest.raises(JobFailed, match="pay"):
+            (handle := graph.enqueue()).result(60)
+        handle.retry()
+        with suppress(JobFailed):
+            handle.result(60)
+    expected = dict.fromkeys(map(str, with_step), 1) | {"pay": 1 if receivers & with_step else 2}
+    assert program.calls == expected, (nodes, with_step)

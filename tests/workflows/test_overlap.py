@@ -5,6 +5,7 @@ import gc
 import logging
 import re
 import threading
+import weakref
 from contextlib import suppress
 from itertools import count
 
@@ -608,10 +609,15 @@ async def _caught_and_awaited_later(flow, tools, errors):
 
 
 @pytest.mark.parametrize("pay", [_caught_in_anyio_group, _caught_and_awaited_later])
-def test_new_tasks_handle_an_error_that_an_awaited_branch_has_caught(queue, pay):
+@pytest.mark.parametrize("is_in_branch", [False, True])
+def test_new_tasks_handle_an_error_that_an_awaited_branch_has_caught(queue, pay, is_in_branch):
     tools = Tools(pay=[Permanent()])
 
     async def flow_function(flow):
+        await (asyncio.gather(order(flow), tools.chain(flow, "hold")) if is_in_branch else order(flow))
+
+    async def order(flow):
+        await tools.chain(flow, "reserve")
         await pay(flow, tools, errors := [])
         if errors:
             await asyncio.gather(tools.chain(flow, "undo"), tools.chain(flow, "notify"))
@@ -635,6 +641,32 @@ def test_task_that_is_gathered_with_a_caught_error_is_a_sibling(queue):
     (run := Run(queue, flow_function)).run()
     run.retry()
     assert (run.run().state, tools.count("pay"), tools.count("other")) == (JobState.COMPLETED, 2, 1)
+
+
+def test_error_passes_through_a_graph_with_exponentially_many_routes(queue):
+    async def flow_function(flow):
+        stage = [asyncio.create_task(Tools(pay=[Permanent()]).chain(flow, "pay"))]
+        for _ in range(40):
+            stage = [asyncio.create_task(count_errors(stage)) for _ in range(3)]
+        return await asyncio.gather(*stage)
+
+    async def count_errors(tasks):
+        return sum(1 if isinstance(each, Permanent) else each for each in await _awaited(tasks))
+
+    assert Run(queue, flow_function).result() == [3**39] * 3
+
+
+def test_cached_task_does_not_keep_its_readers_alive(queue):
+    cache, readers = [], weakref.WeakSet()
+
+    async def flow_function(flow):
+        cache.append(asyncio.create_task(asyncio.to_thread(int)))
+        readers.add(reader := asyncio.create_task(_awaited(cache)))
+        return await reader
+
+    assert Run(queue, flow_function).result() == [0]
+    gc.collect()
+    assert not readers
 
 
 def test_group_of_handled_errors_names_its_earliest_step(queue):

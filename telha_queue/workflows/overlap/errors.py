@@ -17,17 +17,12 @@ from collections.abc import Container, Iterable
 from contextlib import suppress
 from contextvars import Context, ContextVar
 from dataclasses import dataclass, field
-from itertools import count, takewhile
+from itertools import count
 from typing import Any
 from weakref import ref
 
-from telha_queue.workflows.overlap.awaiters import (
-    current_with_awaiters,
-    has_failed,
-    has_unread_exception,
-    with_awaiters,
-)
-from telha_queue.workflows.overlap.tasks import current_task, exception_of, readers_of
+from telha_queue.workflows.overlap.awaiters import current_with_awaiters, has_failed, has_unread_exception
+from telha_queue.workflows.overlap.tasks import current_task, exception_of
 
 _creators: ContextVar[tuple[ref[asyncio.Task[Any]], ...]] = ContextVar("telha_creators", default=())
 """The task that has created the current one, then its creator, and so on. It may begin with the current task."""
@@ -58,7 +53,7 @@ class RaisedError:
     first_creator: int
     """The index in `path` at which those creators begin."""
     readers: dict[object, int] = field(default_factory=dict)
-    """Maps each direct or indirect reader of a task in `path` to that task's index."""
+    """Maps each direct or indirect reader of tasks in `path` to the lowest of their indexes."""
     is_covered: bool = False
     """Whether the workflow has reacted to another failure while this one was unread."""
     _holder_index: int = 0
@@ -130,8 +125,6 @@ class RaisedErrors(dict[int, RaisedError]):
         self[key := next(_keys)] = raised = RaisedError(error, is_in_stretch, [*(awaited | creators)], len(awaited))
         for future in raised.path:
             self._keys_by_future.setdefault(future, []).append(key)
-            for reader in readers_of(future):
-                self._add_reader(key, future, reader)
 
     def before_new_task(self, context: Context | None) -> None:
         """Let the task that the current one is creating inherit its errors and its creators."""
@@ -145,19 +138,15 @@ class RaisedErrors(dict[int, RaisedError]):
                 context.run(_received.set, _received.get())
                 context.run(_unread.set, _unread.get())
 
-    def on_new_reader(self, task: asyncio.Task[Any], reader: asyncio.Task[Any]) -> None:
-        """Let the errors that may reach a task also reach its reader."""
+    def on_read(self, task: asyncio.Task[Any], reader: asyncio.Task[Any]) -> None:
+        """Let the errors that may have reached a task also reach its reader."""
         for key in self._keys_by_future.get(task, ()):
-            self._add_reader(key, task, reader)
-
-    def _add_reader(self, key: int, source: asyncio.Future[Any], reader: asyncio.Task[Any]) -> None:
-        if (raised := self.get(key)) is None:
-            return
-        index = raised.path.index(source) if source in raised.path else raised.readers[source]
-        raised.readers.setdefault(reader, index)
-        for future in takewhile(lambda each: each not in raised.path, with_awaiters(reader)):
-            raised.readers.setdefault(future, index)
-            self._keys_by_future.setdefault(future, []).append(key)
+            if (raised := self.get(key)) is None:
+                continue
+            if reader not in raised.readers and reader not in raised.path:
+                self._keys_by_future.setdefault(reader, []).append(key)
+            index = raised.readers[task] if task in raised.readers else raised.path.index(task)
+            raised.readers[reader] = min(index, raised.readers.get(reader, index))
 
     def handle(self) -> None:
         """Remove the errors that the current task has received and cover its unread ones, as it calls the flow."""

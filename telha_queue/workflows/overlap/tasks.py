@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Collection, Generator
+from collections.abc import Callable, Generator
 from contextvars import Context, ContextVar
 from typing import Any, Protocol
+from weakref import ref
 
 from telha_queue.workflows.overlap.calls import running_call
 
@@ -16,11 +17,13 @@ class TaskObserver(Protocol):
     def before_new_task(self, context: Context | None) -> None:
         """Called in the creator. If `context` is None, the new task copies the creator's context."""
 
-    def on_new_reader(self, task: asyncio.Task[Any], reader: asyncio.Task[Any]) -> None:
-        """Called when `reader` is added to `readers_of(task)`."""
+    def on_read(self, task: asyncio.Task[Any], reader: asyncio.Task[Any]) -> None:
+        """Called whenever `reader` retrieves the outcome of `task`, which has ended."""
 
 
 task_observer: ContextVar[TaskObserver | None] = ContextVar("telha_task_observer", default=None)
+_callback_owner: ContextVar[ref[asyncio.Task[Any]] | None] = ContextVar("telha_callback_owner", default=None)
+"""In a done callback, the task that added it. The callback runs in that task's context, or in a copy."""
 
 
 def install_task_factory() -> None:
@@ -30,13 +33,8 @@ def install_task_factory() -> None:
         loop.set_task_factory(_Factory(factory))
 
 
-def readers_of(future: asyncio.Future[Any]) -> Collection[asyncio.Task[Any]]:
-    """Return the tasks that have awaited a task or asked for its outcome; none if another factory has made it."""
-    return future.readers if isinstance(future, ObservedTask) else ()
-
-
 def exception_of(future: asyncio.Future[Any]) -> BaseException | None:
-    """Retrieve the exception with which a future has ended, if any, without becoming one of its readers."""
+    """Retrieve the exception with which a future has ended, if any, without reporting a read."""
     if not future.done() or future.cancelled():
         return None
     return asyncio.Task.exception(future) if isinstance(future, ObservedTask) else future.exception()
@@ -51,40 +49,38 @@ def current_task() -> asyncio.Task[Any] | None:
 
 
 class ObservedTask(asyncio.Task[Any]):
-    """Records its readers. A plain task does not record reads after its end."""
+    """Reports each *read*: the retrieval of its result or exception. Only waiting for its end is not a read.
 
-    def __init__(self, coroutine: Any, **options: Any) -> None:
-        self.readers: set[asyncio.Task[Any]] = set()
-        self._creator_id = id(current_task())  # a reference would keep a chain of tasks alive
-        super().__init__(coroutine, **options)
+    `gather`, `shield` and a suspended `await` retrieve the outcome in a callback, on behalf of the task that added it.
+    """
 
     def __await__(self) -> Generator[Any, None, Any]:
-        self._add_reader(current_task())
+        self._report_read()
         return super().__await__()
 
     def result(self) -> Any:
         """See `asyncio.Task`."""
-        self._add_reader(current_task())
+        self._report_read()
         return super().result()
 
     def exception(self) -> BaseException | None:
         """See `asyncio.Task`."""
-        self._add_reader(current_task())
-        return super().exception()
+        if (error := super().exception()) is not None:  # a task group asks each of its tasks, and ignores their results
+            self._report_read()
+        return error
 
     def add_done_callback(self, callback: Callable[[Any], object], /, **options: Any) -> None:
-        """See `asyncio.Task`. This is how `gather` and `wait` read a task."""
-        reader = current_task()
-        if self.done():  # defer the read, because `gather` may still create siblings
-            self.get_loop().call_soon(self._add_reader, reader)
-        elif id(reader) != self._creator_id:  # a `TaskGroup` adds one to each task, and does not read its result
-            self._add_reader(reader)
+        """See `asyncio.Task`."""
+        _callback_owner.set(None if (task := current_task()) is None else ref(task))
         super().add_done_callback(callback, **options)
 
-    def _add_reader(self, reader: asyncio.Task[Any] | None) -> None:
-        if reader is not None and reader not in self.readers and (observer := task_observer.get()) is not None:
-            self.readers.add(reader)
-            observer.on_new_reader(self, reader)
+    def _report_read(self) -> None:
+        if not self.done() or (observer := task_observer.get()) is None:
+            return
+        if (reader := current_task()) is None and (owner := _callback_owner.get()) is not None:
+            reader = owner()
+        if reader is not None:
+            observer.on_read(self, reader)
 
 
 class _Factory:
