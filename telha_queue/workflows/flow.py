@@ -329,10 +329,12 @@ class AsyncFlow(_BaseFlow):
     - An error is raised or retried once no step is running, and no step begins meanwhile. One step must therefore
       never wait for another. A stopping worker likewise stores the running steps first.
     - An error is *handled* once a task that has received it calls the flow, itself or in a task that it creates later.
-      A task receives an error by calling its step, by catching it, or by awaiting or retrieving the outcome of a task
-      that has received it. A queue or a shared list does not pass it on. The workflow's first own call after all
-      branches handles every error. If the application sets a task factory on the loop, only a task's creator and first
-      awaiter receive its errors.
+      A task receives an error by calling the step that raises it, by catching it, or by awaiting or retrieving the
+      outcome of a task that has received it. The workflow's first own call after all branches handles every error.
+    - Outside an `except` block, errors are followed through tasks, and not through a queue or a shared list. Errors
+      that `gather` returns reach its caller as soon as it ends; to await it later or elsewhere, run it in a task.
+      Once any task or callback has retrieved a branch's exception, the first task that was waiting for the branch
+      also receives it, or else the branch's creator. If the application sets a task factory, only that task does.
     - If the workflow fails with an unhandled error, that step runs again. The failed steps of other branches also run
       again, unless the branch's creator has called the flow in an `except` block or after receiving another error.
     - The attempts are reset once the steps that ran together at the start of an attempt are all stored.

@@ -643,6 +643,21 @@ def test_task_that_is_gathered_with_a_caught_error_is_a_sibling(queue):
     assert (run.run().state, tools.count("pay"), tools.count("other")) == (JobState.COMPLETED, 2, 1)
 
 
+@pytest.mark.parametrize("start", [asyncio.gather, asyncio.shield, lambda call: asyncio.gather(asyncio.shield(call))])
+def test_future_that_has_yet_to_be_awaited_passes_on_no_error(queue, start):
+    tools = Tools(pay=[Permanent()])
+
+    async def flow_function(flow):
+        payment = start(tools.chain(flow, "pay"))
+        await asyncio.gather(tools.chain(flow, "slow"), _until_done(payment))
+        await asyncio.gather(tools.chain(flow, "other"), tools.chain(flow, "more"))
+        await payment
+
+    (run := Run(queue, flow_function)).run()
+    run.retry()
+    assert (run.run().state, tools.count("pay"), tools.count("other")) == (JobState.COMPLETED, 2, 1)
+
+
 def test_error_passes_through_a_graph_with_exponentially_many_routes(queue):
     async def flow_function(flow):
         stage = [asyncio.create_task(Tools(pay=[Permanent()]).chain(flow, "pay"))]

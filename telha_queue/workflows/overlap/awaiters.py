@@ -11,6 +11,7 @@ import asyncio
 from collections.abc import Iterator
 from contextlib import suppress
 from functools import partial
+from itertools import takewhile
 from typing import Any
 
 from telha_queue.workflows.overlap.calls import branch_turns
@@ -20,9 +21,9 @@ _MODULES_WITH_CLOSURES = ("asyncio.tasks", "anyio._backends._asyncio")
 """The modules that define the callbacks of `gather`, `shield`, `wait` and anyio's task group."""
 
 
-def with_awaiters(task: asyncio.Task[Any]) -> list[asyncio.Future[Any]]:
-    """Return a task, then the task or future that awaits it, then what awaits that one, and so on."""
-    path: list[asyncio.Future[Any]] = [task]
+def with_awaiters(future: asyncio.Future[Any]) -> list[asyncio.Future[Any]]:
+    """Return a future, then the task or future that awaits it, then what awaits that one, and so on."""
+    path = [future]
     while found := next((each for each in _notified_by(path[-1]) if not each.done() and each not in path), None):
         path.append(found)
     return path
@@ -33,6 +34,15 @@ def current_with_awaiters() -> list[asyncio.Future[Any]]:
     task, turns = asyncio.current_task(), branch_turns.get()
     caller = None if turns is None else turns.caller()
     return [each for start in (task, caller) if start is not None for each in with_awaiters(start)]
+
+
+def intermediate_futures(callback: object) -> tuple[asyncio.Future[Any], ...]:
+    """Return the futures through which a done callback passes an outcome to a task, such as that of a `gather`."""
+    return tuple(
+        each
+        for future in _futures_of(callback)
+        for each in takewhile(lambda awaiter: not isinstance(awaiter, asyncio.Task), with_awaiters(future))
+    )
 
 
 def has_unread_exception(future: asyncio.Future[Any]) -> bool:
@@ -48,10 +58,14 @@ def has_failed(future: asyncio.Future[Any]) -> bool:
 def _notified_by(future: asyncio.Future[Any]) -> Iterator[asyncio.Future[Any]]:
     """Yield the futures that a future's callbacks refer to."""
     for callback, _context in getattr(future, "_callbacks", None) or ():
-        for each in _referents(callback):
-            # A task group has this future once its block has ended.
-            if isinstance(found := getattr(each, "_on_completed_fut", each), asyncio.Future):
-                yield found
+        yield from _futures_of(callback)
+
+
+def _futures_of(callback: object) -> Iterator[asyncio.Future[Any]]:
+    for each in _referents(callback):
+        # A task group has this future once its block has ended.
+        if isinstance(found := getattr(each, "_on_completed_fut", each), asyncio.Future):
+            yield found
 
 
 def _referents(callback: object) -> Iterator[object]:

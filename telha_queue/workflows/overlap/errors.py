@@ -21,7 +21,12 @@ from itertools import count
 from typing import Any
 from weakref import ref
 
-from telha_queue.workflows.overlap.awaiters import current_with_awaiters, has_failed, has_unread_exception
+from telha_queue.workflows.overlap.awaiters import (
+    current_with_awaiters,
+    has_failed,
+    has_unread_exception,
+    intermediate_futures,
+)
 from telha_queue.workflows.overlap.tasks import current_task, exception_of
 
 _creators: ContextVar[tuple[ref[asyncio.Task[Any]], ...]] = ContextVar("telha_creators", default=())
@@ -31,6 +36,8 @@ _received: ContextVar[frozenset[int]] = ContextVar("telha_received_errors", defa
 _unread: ContextVar[frozenset[int]] = ContextVar("telha_unread_errors", default=frozenset())
 """The keys of the errors that the current task had yet to retrieve when it received another."""
 _keys = count()
+_Read = tuple[asyncio.Task[Any], tuple[asyncio.Future[Any], ...]]
+"""The task that was read, and the futures between it and its reader."""
 
 
 class Ending:
@@ -111,6 +118,8 @@ class RaisedErrors(dict[int, RaisedError]):
     def __init__(self) -> None:
         self._keys_by_future: dict[object, list[int]] = {}
         """The errors that may reach each future, so that a call does not visit those of thousands of siblings."""
+        self._reads: dict[object, set[_Read]] = {}
+        """The reads of each task that `RaisedError.readers` does not reflect yet."""
 
     def snapshot(self) -> list[RaisedError]:
         """Return the errors."""
@@ -138,8 +147,21 @@ class RaisedErrors(dict[int, RaisedError]):
                 context.run(_received.set, _received.get())
                 context.run(_unread.set, _unread.get())
 
-    def on_read(self, task: asyncio.Task[Any], reader: asyncio.Task[Any]) -> None:
-        """Let the errors that may have reached a task also reach its reader."""
+    def on_read(self, task: asyncio.Task[Any], reader: asyncio.Task[Any], callback: object = None) -> None:
+        """Record a read of a task that an error may have reached."""
+        self._apply_reads(task)
+        if self and task in self._keys_by_future:
+            self._reads.setdefault(reader, set()).add((task, intermediate_futures(callback)))
+
+    def _apply_reads(self, reader: asyncio.Task[Any] | None) -> None:
+        """Pass errors on to a reader, except through a future that has failed and has yet to be awaited."""
+        for task, futures in self._reads.pop(reader, ()):
+            if any(map(has_unread_exception, futures)):
+                self._reads.setdefault(reader, set()).add((task, futures))
+            else:
+                self._add_reader(task, reader)
+
+    def _add_reader(self, task: asyncio.Task[Any], reader: object) -> None:
         for key in self._keys_by_future.get(task, ()):
             if (raised := self.get(key)) is None:
                 continue
@@ -167,6 +189,7 @@ class RaisedErrors(dict[int, RaisedError]):
         task, arrived, unseen = current_task(), set[int](), set[int]()
         if caught := _parts_of(sys.exception()):
             arrived = {key for key, each in self.copy().items() if id(each.error) in caught}
+        self._apply_reads(task)
         expected = {key: each for key in self._keys_by_future.pop(task, ()) if (each := self.get(key)) is not None}
         for key, each in expected.items():
             if each.is_read_by(task):
@@ -187,7 +210,7 @@ class RaisedErrors(dict[int, RaisedError]):
             for future in each.path if each.is_in_stretch else ():
                 exception_of(future)  # the run may end before it awaits that task, which asyncio would log
         super().clear()
-        self._keys_by_future = {}
+        self._keys_by_future, self._reads = {}, {}
 
 
 def _parts_of(error: BaseException | None, leaves: Container[int] = ()) -> set[int]:

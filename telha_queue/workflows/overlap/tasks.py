@@ -5,7 +5,8 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Generator
 from contextvars import Context, ContextVar
-from typing import Any, Protocol
+from types import FunctionType
+from typing import Any, NamedTuple, Protocol
 from weakref import ref
 
 from telha_queue.workflows.overlap.calls import running_call
@@ -17,13 +18,20 @@ class TaskObserver(Protocol):
     def before_new_task(self, context: Context | None) -> None:
         """Called in the creator. If `context` is None, the new task copies the creator's context."""
 
-    def on_read(self, task: asyncio.Task[Any], reader: asyncio.Task[Any]) -> None:
-        """Called whenever `reader` retrieves the outcome of `task`, which has ended."""
+    def on_read(self, task: asyncio.Task[Any], reader: asyncio.Task[Any], callback: object = None) -> None:
+        """Called whenever `reader` retrieves the outcome of `task`, itself or in a done callback."""
+
+
+class _Callback(NamedTuple):
+    """A done callback and the task that added it. The references are weak, because new tasks inherit the context."""
+
+    owner: ref[asyncio.Task[Any]]
+    function: ref[FunctionType] | None
 
 
 task_observer: ContextVar[TaskObserver | None] = ContextVar("telha_task_observer", default=None)
-_callback_owner: ContextVar[ref[asyncio.Task[Any]] | None] = ContextVar("telha_callback_owner", default=None)
-"""In a done callback, the task that added it. The callback runs in that task's context, or in a copy."""
+_callback: ContextVar[_Callback | None] = ContextVar("telha_done_callback", default=None)
+"""Identifies the running done callback, which inherits the context in which it was added."""
 
 
 def install_task_factory() -> None:
@@ -49,7 +57,7 @@ def current_task() -> asyncio.Task[Any] | None:
 
 
 class ObservedTask(asyncio.Task[Any]):
-    """Reports each *read*: the retrieval of its result or exception. Only waiting for its end is not a read.
+    """Reports each *read*: the retrieval of its result or exception.
 
     `gather`, `shield` and a suspended `await` retrieve the outcome in a callback, on behalf of the task that added it.
     """
@@ -71,16 +79,17 @@ class ObservedTask(asyncio.Task[Any]):
 
     def add_done_callback(self, callback: Callable[[Any], object], /, **options: Any) -> None:
         """See `asyncio.Task`."""
-        _callback_owner.set(None if (task := current_task()) is None else ref(task))
+        function = ref(callback) if isinstance(callback, FunctionType) else None
+        _callback.set(None if (owner := current_task()) is None else _Callback(ref(owner), function))
         super().add_done_callback(callback, **options)
 
     def _report_read(self) -> None:
         if not self.done() or (observer := task_observer.get()) is None:
             return
-        if (reader := current_task()) is None and (owner := _callback_owner.get()) is not None:
-            reader = owner()
-        if reader is not None:
+        if (reader := current_task()) is not None:
             observer.on_read(self, reader)
+        elif (callback := _callback.get()) is not None and (owner := callback.owner()) is not None:
+            observer.on_read(self, owner, callback.function and callback.function())
 
 
 class _Factory:
