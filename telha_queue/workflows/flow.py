@@ -331,9 +331,10 @@ class AsyncFlow(_BaseFlow):
     - An error is *handled* once a task that has received it calls the flow, itself or in a task that it creates later.
       A task receives an error by calling the step that raises it, by catching it, or by awaiting or retrieving the
       outcome of a task that has received it. The workflow's first own call after all branches handles every error.
-    - Outside an `except` block, errors are followed through tasks, and not through a queue or a shared list. Errors
-      that `gather` returns reach its caller as soon as it ends; to await it later or elsewhere, run it in a task.
-      Once any task or callback has retrieved a branch's exception, the first task that was waiting for the branch
+    - Outside an `except` block, errors are followed through tasks, and not through a queue or a shared list. When an
+      `asyncio.gather` ends, its caller receives the errors among its results, even before awaiting it. To defer or
+      share the results, await it in an `async def` function, and run that function as a task.
+    - Once any task or callback has retrieved a branch's exception, the first task that was waiting for the branch
       also receives it, or else the branch's creator. If the application sets a task factory, only that task does.
     - If the workflow fails with an unhandled error, that step runs again. The failed steps of other branches also run
       again, unless the branch's creator has called the flow in an `except` block or after receiving another error.

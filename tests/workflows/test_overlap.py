@@ -658,6 +658,21 @@ def test_future_that_has_yet_to_be_awaited_passes_on_no_error(queue, start):
     assert (run.run().state, tools.count("pay"), tools.count("other")) == (JobState.COMPLETED, 2, 1)
 
 
+def test_awaited_gather_passes_on_its_error_although_it_has_another_consumer(queue):
+    tools = Tools(pay=[Permanent()])
+
+    async def flow_function(flow):
+        payment = asyncio.gather(tools.chain(flow, "pay"))
+        order = asyncio.gather(payment, tools.chain(flow, "hold"))
+        if isinstance((await _awaited([payment]))[0], Permanent):
+            await asyncio.gather(tools.chain(flow, "undo"), tools.chain(flow, "notify"))
+        await order
+
+    (run := Run(queue, flow_function)).run()
+    run.retry()
+    assert (run.run().state, tools.count("pay"), tools.count("undo")) == (JobState.DEAD, 1, 1)
+
+
 def test_error_passes_through_a_graph_with_exponentially_many_routes(queue):
     async def flow_function(flow):
         stage = [asyncio.create_task(Tools(pay=[Permanent()]).chain(flow, "pay"))]

@@ -11,7 +11,6 @@ import asyncio
 from collections.abc import Iterator
 from contextlib import suppress
 from functools import partial
-from itertools import takewhile
 from typing import Any
 
 from telha_queue.workflows.overlap.calls import branch_turns
@@ -38,11 +37,12 @@ def current_with_awaiters() -> list[asyncio.Future[Any]]:
 
 def intermediate_futures(callback: object) -> tuple[asyncio.Future[Any], ...]:
     """Return the futures through which a done callback passes an outcome to a task, such as that of a `gather`."""
-    return tuple(
-        each
-        for future in _futures_of(callback)
-        for each in takewhile(lambda awaiter: not isinstance(awaiter, asyncio.Task), with_awaiters(future))
-    )
+    path: list[asyncio.Future[Any]] = []
+    found = [each for each in _futures_of(callback) if not isinstance(each, asyncio.Task)]
+    while found and not any(isinstance(each, asyncio.Task) for each in found):
+        path.append(found[0])
+        found = [each for each in _notified_by(found[0]) if not each.done() and each not in path]
+    return tuple(path)
 
 
 def has_unread_exception(future: asyncio.Future[Any]) -> bool:
