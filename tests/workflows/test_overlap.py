@@ -1173,9 +1173,11 @@ def test_current_flow_is_that_of_the_running_workflow(queue):
 
 @together
 def test_asyncio_logs_errors_but_no_suspension(queue, caplog, together):
+    never = asyncio.Event()  # keeps the waiting tasks from being collected
+
     async def when_cancelled(clean_up):
         try:
-            await asyncio.Event().wait()
+            await never.wait()
         finally:
             await clean_up()
 
