@@ -19,9 +19,9 @@ if TYPE_CHECKING:
 
 
 def linger(replay: Replay, step: Step, is_over: Callable[[], bool] = lambda: False) -> bool:
-    """Store a sleep or a wait as the open step, and keep the lease for as long as it may. Returns whether it did.
+    """Store a sleep or a wait as the open step, and keep the lease for as long as it may.
 
-    `is_over` is called whenever a signal may have arrived.
+    `is_over` is called whenever a signal may have arrived. Returns whether it has lingered, or the step's time is up.
     """
     job = cast("RunningJob", replay.job)
     lingering: Lingering | None = job._task.limits.lingering
@@ -37,7 +37,7 @@ def linger(replay: Replay, step: Step, is_over: Callable[[], bool] = lambda: Fal
         return secs if replay.may_linger and not replay.is_ending else 0
 
     if (step.type == "sleep" and end_us != step.until) or remaining_secs() <= 0:
-        return False
+        return step.until is not None and step.until <= replay.queue.now_us()  # perhaps since the caller's check
     with lingering.place(job) as has_place:
         if not has_place:
             return False

@@ -12,6 +12,7 @@ from telha_queue.render.workflows import listed_wait
 from telha_queue.search import JobFilter
 from telha_queue.worker import Worker
 from telha_queue.worker.lingering import Lingering
+from telha_queue.workflows.linger import linger
 from telha_queue.workflows.status import read_status
 from tests.polling import wait_until
 
@@ -53,6 +54,23 @@ def test_signal_from_another_worker_causes_no_replay(live_app, is_async):
         run.signal("unrelated")
         run.signal("go", 7)
         assert (run.result(30), runs) == (7, [1, 0])
+
+
+@on_directory
+def test_timeout_just_before_lingering_causes_no_replay(live_app, monkeypatch):
+    def linger_late(replay, step, is_over):
+        wait_until(lambda: replay.queue.now_us() >= step.until)
+        return linger(replay, step, is_over)
+
+    monkeypatch.setattr("telha_queue.workflows.waits.linger", linger_late)
+
+    @live_app.workflow(linger_secs=60)
+    def talk(flow: Flow) -> None:
+        return flow.wait("never", timeout_secs=0.1)
+
+    with live_app.worker():
+        assert (run := talk.enqueue()).result(30) is None
+    assert run.record().lease_generation == 1
 
 
 @on_directory
