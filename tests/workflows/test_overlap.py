@@ -547,7 +547,7 @@ async def _awaited(tasks):
 async def _until_done(future):
     """Wait without awaiting it."""
     while not future.done():
-        await asyncio.sleep(0.001)
+        await asyncio.sleep(0.001)  # sleep: polls, because an await would read it
 
 
 async def _polled(tasks):
@@ -575,7 +575,7 @@ def test_error_is_handled_by_any_task_that_reads_it_and_by_no_other(queue, error
     async def order(flow):
         payment, is_settled = asyncio.create_task(tools.chain(flow, "pay")), asyncio.Event()
         first_awaiter = asyncio.create_task(asyncio.wait([payment]))
-        await (_until_done(payment) if is_late else asyncio.sleep(0))
+        await (_until_done(payment) if is_late else asyncio.sleep(0))  # sleep: one turn
         error, *_ = await asyncio.gather(settle(flow, payment, is_settled), sibling(flow, is_settled), first_awaiter)
         if isinstance(error, Exception):
             raise error
