@@ -1136,7 +1136,7 @@ def test_more_overlapping_steps_than_a_page_are_replayed(queue, clock, monkeypat
     assert len(tools) == 10
 
 
-def test_graceful_stop_stores_the_running_steps_and_begins_no_other(queue):
+def test_graceful_stop_stores_the_running_steps_and_begins_no_other(queue, caplog):
     tools, started = Tools(), threading.Barrier(3)
 
     async def flow_function(flow):
@@ -1153,7 +1153,9 @@ def test_graceful_stop_stores_the_running_steps_and_begins_no_other(queue):
     run, worker = Run(queue, flow_function), Worker(queue, tasks=[workflow_task(flow_function)], scope=ACME)
     worker.start()
     started.wait(TIMEOUT_SECS)
-    assert worker.stop()
+    with caplog.at_level(logging.INFO, "telha_queue"):
+        assert worker.stop()
+    assert "stopped; released 1 jobs" in caplog.text
     assert (run.record.state, run.record.attempts, len(run.steps), tools) == (JobState.PENDING, 0, 2, [])
     run.result()
     assert sorted(tools) == ["a", "b"]

@@ -62,6 +62,7 @@ class StopSequence:
         """Stop a started worker. Returns True if every handler finished and every outcome was written."""
         deadline = self.deadline
         deadline.begin(grace_secs)
+        released_before = self.worker.counters.total("released")
         self.executor.announce_stop()
         self.grace_ends_at = time.monotonic() + grace_secs
         log.info("worker %s is stopping; waiting up to %g s for handlers", self.worker.worker_id, grace_secs)
@@ -70,9 +71,9 @@ class StopSequence:
             task.limits.is_stopping = True
         self.limited.begin_stop(self._note_read)
         self.poller.join(_POLLER_EXIT_SECS)  # a lease call that takes longer must not delay the releases
-        released = self._release_prefetched()
+        self._release_prefetched()
         self.poller.join(until=lambda: deadline.is_grace_over() or self.slots.wait_drained(0))
-        released += self._release_prefetched()
+        self._release_prefetched()
         try:
             if deadline.wait(self.slots.wait_drained, until=deadline.is_grace_over):
                 deadline.end_grace()
@@ -83,7 +84,7 @@ class StopSequence:
             unfinished = self._release_running()
             if not self.poller.join():
                 self.poller.abandon()
-            released += self._release_prefetched()
+            self._release_prefetched()
             self._await_limited()
             self.limited.end_stop()
             # The writer must outlive threads that are still submitting an outcome.
@@ -92,8 +93,8 @@ class StopSequence:
             self.failures.flush(is_final=True)
             all_written = all_submitted and not self.writer.is_alive and self.worker.counters.total("unwritten") == 0
             self.close_components(has_leases=not all_written)
-        released += sum(len(holder.jobs) for holder in unfinished)
         if all_written:
+            released = self.worker.counters.total("released") - released_before
             log.info("worker %s stopped; released %d jobs", self.worker.worker_id, released)
         else:
             log.error(
@@ -110,12 +111,10 @@ class StopSequence:
         if self.limited.jobs or (self._unfinished() and not self.deadline.is_grace_over()):
             self.deadline.note_answer()
 
-    def _release_prefetched(self) -> int:
-        """Release the jobs that have no slot, and count them. A lease call in progress can add more."""
-        prefetched = self.slots.stop()
-        for job in prefetched:
+    def _release_prefetched(self) -> None:
+        """Release the jobs that have no slot. A lease call in progress can add more."""
+        for job in self.slots.stop():
             self.writer.put(job, Requeued())
-        return len(prefetched)
 
     def _release_running(self) -> list[RunningJob]:
         unfinished = self._unfinished()
