@@ -279,7 +279,10 @@ class App:
         """
         secs = to_secs(linger_secs)
         if type(secs) not in (int, float) or not 0 <= secs <= _MAX_LINGER_SECS:
-            raise ConfigError(f"linger_secs must be from 0 to {_MAX_LINGER_SECS:,}, not {short_repr(linger_secs)}")
+            raise ConfigError(
+                f"linger_secs must be from 0 to {_MAX_LINGER_SECS:,}, as a number or a timedelta, "
+                f"not {short_repr(linger_secs)}"
+            )
         flags: dict[str, Any] = {
             "retries_before_except": retries_before_except,
             "unordered_branches": unordered_branches,

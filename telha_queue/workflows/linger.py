@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 def linger(replay: Replay, step: Step, is_over: Callable[[], bool] = lambda: False) -> bool:
     """Store a sleep or a wait as the open step, and keep the lease for as long as it may.
 
-    `is_over` is called whenever a signal may have arrived. Returns whether it has lingered, or the step's time is up.
+    `is_over` is called whenever a signal may have arrived. Returns whether the caller should check its step again.
     """
     job = cast("RunningJob", replay.job)
     lingering: Lingering | None = job._task.limits.lingering
