@@ -41,7 +41,7 @@ def test_awaiters_are_listed_innermost_first(way):
             parents.insert(0, asyncio.current_task())
             await way(level(depth - 1))
         else:
-            found.extend(with_awaiters(asyncio.current_task())[1:])
+            found.extend(with_awaiters(asyncio.current_task(), parents)[1:])
 
     asyncio.run(level(2))
     assert [each for each in found if isinstance(each, asyncio.Task)] == parents
@@ -49,7 +49,7 @@ def test_awaiters_are_listed_innermost_first(way):
 
 def test_task_group_does_not_await_its_tasks_during_its_block():
     async def count_awaiters():
-        return len(with_awaiters(asyncio.current_task())) - 1
+        return len(with_awaiters(asyncio.current_task(), ())) - 1
 
     async def main():
         async with asyncio.TaskGroup() as group:

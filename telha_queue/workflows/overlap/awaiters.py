@@ -8,41 +8,62 @@ attributes of futures. Without those, it finds no awaiter and no unread exceptio
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from contextlib import suppress
 from functools import partial
+from itertools import chain, filterfalse
 from typing import Any
 
 from telha_queue.workflows.overlap.calls import branch_turns
-from telha_queue.workflows.overlap.tasks import exception_of
+from telha_queue.workflows.overlap.tasks import ObservedTask, exception_of
 
+Route = tuple[asyncio.Future[Any], ...]
 _MODULES_WITH_CLOSURES = ("asyncio.tasks", "anyio._backends._asyncio")
 """The modules that define the callbacks of `gather`, `shield`, `wait` and anyio's task group."""
 
 
-def with_awaiters(future: asyncio.Future[Any]) -> list[asyncio.Future[Any]]:
-    """Return a future, then the task or future that awaits it, then what awaits that one, and so on."""
+def with_awaiters(future: asyncio.Future[Any], creators: Container[object]) -> list[asyncio.Future[Any]]:
+    """Return a future, then the task or future that awaits it, then what awaits that one, and so on.
+
+    `asyncio.wait` passes on no outcome, so it counts only in one of `creators`, or where reads are not observed.
+    """
+
+    def awaiters(awaited: asyncio.Future[Any]) -> Iterator[asyncio.Future[Any]]:
+        for callback in _callbacks_of(awaited):
+            is_sibling = _is_wait(callback) and not any(route[-1] in creators for route in routes_from(callback))
+            if not (is_sibling and isinstance(future, ObservedTask)):
+                yield from _futures_of(callback)
+
     path = [future]
-    while found := next((each for each in _notified_by(path[-1]) if not each.done() and each not in path), None):
+    while found := next((each for each in awaiters(path[-1]) if not each.done() and each not in path), None):
         path.append(found)
     return path
 
 
-def current_with_awaiters() -> list[asyncio.Future[Any]]:
+def current_with_awaiters(creators: Container[object]) -> list[asyncio.Future[Any]]:
     """Like `with_awaiters`, for the current task. Within an integration, continue with its caller."""
     task, turns = asyncio.current_task(), branch_turns.get()
     caller = None if turns is None else turns.caller()
-    return [each for start in (task, caller) if start is not None for each in with_awaiters(start)]
+    return [each for start in (task, caller) if start is not None for each in with_awaiters(start, creators)]
 
 
-def intermediate_futures(callback: object) -> tuple[asyncio.Future[Any], ...]:
-    """Return the futures through which a done callback passes an outcome to a task, such as that of a `gather`."""
-    path: list[asyncio.Future[Any]] = []
-    found = [each for each in _futures_of(callback) if not isinstance(each, asyncio.Task)]
-    while found and not any(isinstance(each, asyncio.Task) for each in found):
-        path.append(found[0])
-        found = [each for each in _notified_by(found[0]) if not each.done() and each not in path]
-    return tuple(path)
+def routes_from(callback: object) -> Iterator[Route]:
+    """Yield each sequence of futures, such as those of nested `gather` calls, through which a callback passes a value.
+
+    It ends with the task that receives the value, or else with a future that nothing awaits yet.
+    """
+    pending: list[Route] = [(each,) for each in _futures_of(callback) if not isinstance(each, asyncio.Task)]
+    seen = set()
+    while pending:
+        last = (route := pending.pop())[-1]
+        if last in seen:
+            continue
+        seen.add(last)
+        callbacks = () if isinstance(last, asyncio.Task) else filterfalse(_is_wait, _callbacks_of(last))
+        following = [each for each in chain(*map(_futures_of, callbacks)) if not each.done() and each not in route]
+        pending += [(*route, each) for each in following]
+        if not following:
+            yield route
 
 
 def has_unread_exception(future: asyncio.Future[Any]) -> bool:
@@ -50,15 +71,25 @@ def has_unread_exception(future: asyncio.Future[Any]) -> bool:
     return getattr(future, "_log_traceback", False)
 
 
+def is_withholding(carrier: object) -> bool:
+    """Whether a future has failed and has yet to be awaited, or the block of a `TaskGroup` has yet to end."""
+    if isinstance(carrier, asyncio.Future):
+        return has_unread_exception(carrier)
+    return not getattr(carrier, "_exiting", True)
+
+
 def has_failed(future: asyncio.Future[Any]) -> bool:
     """Whether a future has ended with an exception. Unless the private attribute is missing, it stays unread."""
     return has_unread_exception(future) or exception_of(future) is not None
 
 
-def _notified_by(future: asyncio.Future[Any]) -> Iterator[asyncio.Future[Any]]:
-    """Yield the futures that a future's callbacks refer to."""
-    for callback, _context in getattr(future, "_callbacks", None) or ():
-        yield from _futures_of(callback)
+def _callbacks_of(future: asyncio.Future[Any]) -> Iterator[object]:
+    return (callback for callback, _context in getattr(future, "_callbacks", None) or ())
+
+
+def _is_wait(callback: object) -> bool:
+    """Whether `asyncio.wait` has added a callback."""
+    return getattr(callback, "__qualname__", None) == "_wait.<locals>._on_completion"
 
 
 def _futures_of(callback: object) -> Iterator[asyncio.Future[Any]]:

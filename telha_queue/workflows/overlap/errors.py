@@ -2,8 +2,9 @@
 
 An error is first *received* by the task that called its step. When that task ends, the error passes to the task that
 was awaiting it, or else to its creator, once its exception has been retrieved. Any other task that *reads* the ended
-task, by awaiting it or retrieving its outcome, receives the error too. A new task inherits what its creator has
-received. A call of the flow *handles* the errors that its task has received; other tasks are siblings.
+task, by awaiting it or retrieving its outcome, receives the error too. So does a done callback, but not the task that
+added it. A new task inherits what its creator has received. A call of the flow *handles* the errors that its task has
+received; other tasks are siblings.
 
 If the calling task is in an `except` block or has received an error, the call also *covers* the unread errors of its
 other branches. The step of a covered error runs again only if the workflow fails with that error.
@@ -25,9 +26,10 @@ from telha_queue.workflows.overlap.awaiters import (
     current_with_awaiters,
     has_failed,
     has_unread_exception,
-    intermediate_futures,
+    is_withholding,
+    routes_from,
 )
-from telha_queue.workflows.overlap.tasks import current_task, exception_of
+from telha_queue.workflows.overlap.tasks import ObservedTask, current_task, error_of, exception_of
 
 _creators: ContextVar[tuple[ref[asyncio.Task[Any]], ...]] = ContextVar("telha_creators", default=())
 """The task that has created the current one, then its creator, and so on. It may begin with the current task."""
@@ -36,8 +38,10 @@ _received: ContextVar[frozenset[int]] = ContextVar("telha_received_errors", defa
 _unread: ContextVar[frozenset[int]] = ContextVar("telha_unread_errors", default=frozenset())
 """The keys of the errors that the current task had yet to retrieve when it received another."""
 _keys = count()
-_Read = tuple[asyncio.Task[Any], tuple[asyncio.Future[Any], ...]]
-"""The task that was read, and the futures between it and its reader."""
+_OWN_OUTCOME = -1
+"""Precedes every index in a path. A task that raises or returns an error has received it, by whatever means."""
+_Read = tuple[asyncio.Task[Any], tuple[object, ...]]
+"""The task that was read, and the futures or the `TaskGroup` between it and its reader."""
 
 
 class Ending:
@@ -60,7 +64,7 @@ class RaisedError:
     first_creator: int
     """The index in `path` at which those creators begin."""
     readers: dict[object, int] = field(default_factory=dict)
-    """Maps each direct or indirect reader of tasks in `path` to the lowest of their indexes."""
+    """Maps each direct or indirect reader of tasks in `path` to the lowest of their indexes, or to `_OWN_OUTCOME`."""
     is_covered: bool = False
     """Whether the workflow has reacted to another failure while this one was unread."""
     _holder_index: int = 0
@@ -74,10 +78,17 @@ class RaisedError:
     @property
     def holder(self) -> asyncio.Future[Any]:
         """The first on its path that is running, or whose exception has yet to be retrieved; otherwise the last."""
-        path, index = self.path, self._holder_index
-        while path[index].done() and not has_unread_exception(path[index]) and index + 1 < len(path):
-            self._holder_index = index = index + 1
-        return path[index]
+        while self._holder_index + 1 < len(self.path) and self._has_passed(self._holder_index):
+            self._holder_index += 1
+        return self.path[self._holder_index]
+
+    def _has_passed(self, index: int) -> bool:
+        future = self.path[index]
+        if not future.done() or has_unread_exception(future):
+            return False
+        if isinstance(future, ObservedTask) and index + 1 >= self.first_creator:
+            return future.is_read or not has_failed(future)  # a callback that logs it tells a busy creator nothing
+        return True
 
     @property
     def first_running(self) -> asyncio.Future[Any] | None:
@@ -89,6 +100,10 @@ class RaisedError:
         """Whether a task that nothing awaited has caught it and returned, so that its holder may not know of it."""
         index = self.path.index(self.holder)
         return index >= self.first_creator and not any(map(has_failed, self.path[:index]))
+
+    def index_of(self, task: asyncio.Task[Any]) -> int:
+        """Return what `readers` should hold for a reader of `task`."""
+        return self.readers[task] if task in self.readers else self.path.index(task)
 
     def is_read_by(self, task: asyncio.Task[Any] | None) -> bool:
         """Whether `task` has read a task that precedes `holder` in `path`."""
@@ -118,6 +133,8 @@ class RaisedErrors(dict[int, RaisedError]):
     def __init__(self) -> None:
         self._keys_by_future: dict[object, list[int]] = {}
         """The errors that may reach each future, so that a call does not visit those of thousands of siblings."""
+        self._keys_by_error: dict[int, list[int]] = {}
+        """By the id of the exception."""
         self._reads: dict[object, set[_Read]] = {}
         """The reads of each task that `RaisedError.readers` does not reflect yet."""
 
@@ -129,9 +146,10 @@ class RaisedErrors(dict[int, RaisedError]):
         """Record an error that is being raised in the current task."""
         if not self:
             self.clear()  # the indexes would keep tasks alive
-        awaited = dict.fromkeys(current_with_awaiters())
         creators = dict.fromkeys(task for each in _creators.get() if (task := each()) is not None)
+        awaited = dict.fromkeys(current_with_awaiters(creators))
         self[key := next(_keys)] = raised = RaisedError(error, is_in_stretch, [*(awaited | creators)], len(awaited))
+        self._keys_by_error.setdefault(id(error), []).append(key)
         for future in raised.path:
             self._keys_by_future.setdefault(future, []).append(key)
 
@@ -147,28 +165,46 @@ class RaisedErrors(dict[int, RaisedError]):
                 context.run(_received.set, _received.get())
                 context.run(_unread.set, _unread.get())
 
-    def on_read(self, task: asyncio.Task[Any], reader: asyncio.Task[Any], callback: object = None) -> None:
+    def on_read(self, task: asyncio.Task[Any], reader: asyncio.Task[Any] | None, forwarder: object = None) -> None:
         """Record a read of a task that an error may have reached."""
+        if not self:
+            return
         self._apply_reads(task)
-        if self and task in self._keys_by_future:
-            self._reads.setdefault(reader, set()).add((task, intermediate_futures(callback)))
+        for key in self._keys_in(error_of(task)):
+            self._add_reader(key, task, _OWN_OUTCOME)
+        if task not in self._keys_by_future:
+            return
+        routes = [(forwarder,)] if isinstance(forwarder, asyncio.TaskGroup) else [*routes_from(forwarder)]
+        for route in routes or [()]:
+            carriers = tuple(each for each in route if not isinstance(each, asyncio.Task))
+            # An `await` of a future that has ended cannot be observed, so `reader` counts even if it is not waiting.
+            for each in {reader, *route} - {None, *carriers}:
+                self._reads.setdefault(each, set()).add((task, carriers))
+
+    def on_inspected(self, task: asyncio.Task[Any]) -> None:
+        """Let the tasks that the running callback creates inherit the error with which `task` has ended."""
+        _received.set(_received.get() | self._keys_in(error_of(task)))
+
+    def _keys_in(self, error: BaseException | None) -> set[int]:
+        """Return the keys of the errors that an exception consists of."""
+        return {key for part in _parts_of(error) for key in self._keys_by_error.get(part, ()) if key in self}
 
     def _apply_reads(self, reader: asyncio.Task[Any] | None) -> None:
-        """Pass errors on to a reader, except through a future that has failed and has yet to be awaited."""
-        for task, futures in self._reads.pop(reader, ()):
-            if any(map(has_unread_exception, futures)):
-                self._reads.setdefault(reader, set()).add((task, futures))
-            else:
-                self._add_reader(task, reader)
-
-    def _add_reader(self, task: asyncio.Task[Any], reader: object) -> None:
-        for key in self._keys_by_future.get(task, ()):
-            if (raised := self.get(key)) is None:
+        """Pass errors on to a reader, except those that are still withheld from it."""
+        for task, carriers in self._reads.pop(reader, ()):
+            if any(map(is_withholding, carriers)):
+                self._reads.setdefault(reader, set()).add((task, carriers))
                 continue
-            if reader not in raised.readers and reader not in raised.path:
-                self._keys_by_future.setdefault(reader, []).append(key)
-            index = raised.readers[task] if task in raised.readers else raised.path.index(task)
-            raised.readers[reader] = min(index, raised.readers.get(reader, index))
+            for key in self._keys_by_future.get(task, ()):
+                if (raised := self.get(key)) is not None:
+                    self._add_reader(key, reader, raised.index_of(task))
+
+    def _add_reader(self, key: int, reader: object, index: int) -> None:
+        if (raised := self.get(key)) is None:
+            return
+        if reader not in raised.readers and reader not in raised.path:
+            self._keys_by_future.setdefault(reader, []).append(key)
+        raised.readers[reader] = min(index, raised.readers.get(reader, index))
 
     def handle(self) -> None:
         """Remove the errors that the current task has received and cover its unread ones, as it calls the flow."""
@@ -186,9 +222,8 @@ class RaisedErrors(dict[int, RaisedError]):
         """
         if _received.get().issuperset(self):
             return set()
-        task, arrived, unseen = current_task(), set[int](), set[int]()
-        if caught := _parts_of(sys.exception()):
-            arrived = {key for key, each in self.copy().items() if id(each.error) in caught}
+        task, caught = current_task(), sys.exception()
+        arrived, unseen = self._keys_in(caught), set[int]()
         self._apply_reads(task)
         expected = {key: each for key in self._keys_by_future.pop(task, ()) if (each := self.get(key)) is not None}
         for key, each in expected.items():
@@ -196,7 +231,7 @@ class RaisedErrors(dict[int, RaisedError]):
                 arrived.add(key)
             elif each.holder is task:
                 (unseen if each.may_be_unseen else arrived).add(key)
-        if arrived or caught:  # a reaction to one failure may also undo what the other failed tasks have done
+        if arrived or caught is not None:  # a reaction to one failure may also undo what other failed tasks have done
             unread = {key for key, each in expected.items() if each.first_running is task} - unseen
             _unread.set(_unread.get().intersection(self) | unread)
             _received.set(_received.get().intersection(self) | arrived)
@@ -210,7 +245,7 @@ class RaisedErrors(dict[int, RaisedError]):
             for future in each.path if each.is_in_stretch else ():
                 exception_of(future)  # the run may end before it awaits that task, which asyncio would log
         super().clear()
-        self._keys_by_future, self._reads = {}, {}
+        self._keys_by_future, self._keys_by_error, self._reads = {}, {}, {}
 
 
 def _parts_of(error: BaseException | None, leaves: Container[int] = ()) -> set[int]:

@@ -18,20 +18,25 @@ class TaskObserver(Protocol):
     def before_new_task(self, context: Context | None) -> None:
         """Called in the creator. If `context` is None, the new task copies the creator's context."""
 
-    def on_read(self, task: asyncio.Task[Any], reader: asyncio.Task[Any], callback: object = None) -> None:
-        """Called whenever `reader` retrieves the outcome of `task`, itself or in a done callback."""
+    def on_read(self, task: asyncio.Task[Any], reader: asyncio.Task[Any] | None, forwarder: object = None) -> None:
+        """Called whenever `reader` retrieves the outcome of `task`, itself or through a callback or a `TaskGroup`."""
+
+    def on_inspected(self, task: asyncio.Task[Any]) -> None:
+        """Called in any other callback that retrieves the outcome of `task`, such as one that logs it."""
 
 
 class _Callback(NamedTuple):
-    """A done callback and the task that added it. The references are weak, because new tasks inherit the context."""
+    """A done callback that forwards an outcome. The references are weak, because new tasks inherit the context."""
 
     owner: ref[asyncio.Task[Any]]
-    function: ref[FunctionType] | None
+    """The task that added it, or that has opened its `TaskGroup`."""
+    forwarder: ref[FunctionType | asyncio.TaskGroup] | None
+    is_of_group: bool = False
 
 
 task_observer: ContextVar[TaskObserver | None] = ContextVar("telha_task_observer", default=None)
 _callback: ContextVar[_Callback | None] = ContextVar("telha_done_callback", default=None)
-"""Identifies the running done callback, which inherits the context in which it was added."""
+"""Identifies the running done callback, which inherits the context in which it was added. None unless it forwards."""
 
 
 def install_task_factory() -> None:
@@ -48,6 +53,13 @@ def exception_of(future: asyncio.Future[Any]) -> BaseException | None:
     return asyncio.Task.exception(future) if isinstance(future, ObservedTask) else future.exception()
 
 
+def error_of(task: asyncio.Task[Any]) -> BaseException | None:
+    """Like `exception_of`, for a task that has ended, and may have returned the exception instead."""
+    if (error := exception_of(task)) is not None or task.cancelled():
+        return error
+    return value if isinstance(value := asyncio.Task.result(task), BaseException) else None
+
+
 def current_task() -> asyncio.Task[Any] | None:
     """Like `asyncio.current_task`, but returns None in a thread without a loop."""
     try:
@@ -59,8 +71,10 @@ def current_task() -> asyncio.Task[Any] | None:
 class ObservedTask(asyncio.Task[Any]):
     """Reports each *read*: the retrieval of its result or exception.
 
-    `gather`, `shield` and a suspended `await` retrieve the outcome in a callback, on behalf of the task that added it.
+    `gather`, `shield` and a suspended `await` retrieve the outcome in a callback that *forwards* it to a task.
     """
+
+    is_read = False
 
     def __await__(self) -> Generator[Any, None, Any]:
         self._report_read()
@@ -73,23 +87,39 @@ class ObservedTask(asyncio.Task[Any]):
 
     def exception(self) -> BaseException | None:
         """See `asyncio.Task`."""
-        if (error := super().exception()) is not None:  # a task group asks each of its tasks, and ignores their results
+        error, callback = super().exception(), None if current_task() else _callback.get()
+        if error is not None or (callback is not None and callback.is_of_group):  # a group collects results this way
             self._report_read()
         return error
 
     def add_done_callback(self, callback: Callable[[Any], object], /, **options: Any) -> None:
         """See `asyncio.Task`."""
-        function = ref(callback) if isinstance(callback, FunctionType) else None
-        _callback.set(None if (owner := current_task()) is None else _Callback(ref(owner), function))
+        _callback.set(_identify(callback))
         super().add_done_callback(callback, **options)
 
     def _report_read(self) -> None:
         if not self.done() or (observer := task_observer.get()) is None:
             return
         if (reader := current_task()) is not None:
+            self.is_read = True
             observer.on_read(self, reader)
-        elif (callback := _callback.get()) is not None and (owner := callback.owner()) is not None:
-            observer.on_read(self, owner, callback.function and callback.function())
+        elif (callback := _callback.get()) is not None:
+            self.is_read = True
+            observer.on_read(self, callback.owner(), callback.forwarder and callback.forwarder())
+        else:
+            observer.on_inspected(self)
+
+
+def _identify(callback: object) -> _Callback | None:
+    """Describe a callback that is being added. Only those of asyncio and anyio are known to forward an outcome."""
+    bound_to, owner = getattr(callback, "__self__", None), current_task()
+    if isinstance(bound_to, asyncio.TaskGroup) and (parent := getattr(bound_to, "_parent_task", owner)):
+        return _Callback(ref(parent), ref(bound_to), is_of_group=True)
+    if isinstance(bound_to, asyncio.Task):
+        return _Callback(ref(bound_to), None)
+    if owner and isinstance(callback, FunctionType) and (callback.__module__ or "").startswith(("asyncio.", "anyio.")):
+        return _Callback(ref(owner), ref(callback))
+    return None
 
 
 class _Factory:

@@ -1,0 +1,185 @@
+"""By which routes the error of an overlapping step reaches another task, whose next step then handles it."""
+
+import asyncio
+from contextlib import suppress
+
+import pytest
+
+from telha_queue import App
+from telha_queue.errors import JobFailed
+from telha_queue.worker import Permanent
+
+
+async def returning_its_error(awaitable):
+    try:
+        await awaitable
+    except Permanent as error:
+        return error
+
+
+async def until_done(future):
+    while not future.done():
+        await asyncio.sleep(0.001)  # sleep: polls, because an await would read it
+    await asyncio.sleep(0)  # sleep: lets its callbacks run
+
+
+async def finish(*awaitables):
+    for outcome in await asyncio.gather(*awaitables, return_exceptions=True):
+        if isinstance(outcome, Exception):
+            raise outcome
+
+
+async def first_waiter(step, *, catches=False):
+    async def sibling():
+        await asyncio.wait([payment])
+        await step("next")
+
+    payment = asyncio.create_task(returning_its_error(step("pay")) if catches else step("pay"))
+    await finish(sibling(), finish(payment))
+
+
+async def first_waiter_of_a_caught_error(step):
+    await first_waiter(step, catches=True)
+
+
+async def waiter_of_a_gather(step):
+    async def sibling():
+        await asyncio.wait([batch])
+        await step("next")
+
+    batch = asyncio.gather(step("pay"), return_exceptions=True)
+    await finish(sibling())
+    if error := (await batch)[0]:
+        raise error
+
+
+async def logging_callback(step):
+    payment = asyncio.create_task(step("pay"))
+    payment.add_done_callback(lambda task: task.exception())
+    await until_done(payment)
+    await step("next")
+    await payment
+
+
+async def later_task_of_a_group(step):
+    async with asyncio.TaskGroup() as group:
+        await until_done(payment := group.create_task(returning_its_error(step("pay"))))
+        group.create_task(step("next"))
+    await finish(payment)
+
+
+async def waiting_creator(step):
+    await asyncio.wait([payment := asyncio.create_task(returning_its_error(step("pay")))])
+    await asyncio.gather(step("next"))
+    await finish(payment)
+
+
+async def end_of_a_group(step):
+    async with asyncio.TaskGroup() as group:
+        await until_done(payment := group.create_task(returning_its_error(step("pay"))))
+    await asyncio.gather(step("next"))
+    await finish(payment)
+
+
+async def reader_in_a_group(step):
+    async def settle():
+        async with asyncio.TaskGroup() as group:
+            group.create_task(returning_its_error(payment))
+        await step("next")
+
+    await finish(payment := asyncio.create_task(step("pay")), settle())
+
+
+async def task_of_a_callback(step):
+    def compensate(task):
+        if task.exception():
+            reactions.append(asyncio.create_task(step("next")))
+
+    payment, reactions = asyncio.create_task(step("pay")), []
+    payment.add_done_callback(compensate)
+    await until_done(payment)
+    await finish(*reactions, payment)
+
+
+async def task_that_raises_it_again(step):
+    async def relay():
+        if error := await errors.get():
+            raise error
+
+    async def settle():
+        await asyncio.gather(relay(), return_exceptions=True)
+        await step("next")
+
+    payment, errors = asyncio.create_task(step("pay")), asyncio.Queue()
+    payment.add_done_callback(lambda task: errors.put_nowait(task.exception()))
+    await finish(payment, settle())
+
+
+async def second_awaiter_of_a_gather(step):
+    async def settle():
+        await asyncio.gather(batch, return_exceptions=True)
+        await step("next")
+
+    await finish(batch := asyncio.gather(step("pay")), settle())
+
+
+async def queue_and_except_block(step):
+    async def settle():
+        try:
+            if error := await errors.get():
+                raise error
+        except Permanent:
+            await step("next")
+
+    payment, errors = asyncio.create_task(step("pay")), asyncio.Queue()
+    payment.add_done_callback(lambda task: errors.put_nowait(task.exception()))
+    await finish(payment, settle())
+
+
+def run_and_retry(program):
+    """Return the final state, and the calls of a program whose step "pay" fails once."""
+    app, calls = App("unused"), []
+
+    async def work(name: str) -> None:
+        await asyncio.to_thread(calls.append, name)
+        if calls == ["pay"]:
+            raise Permanent(name)
+
+    @app.workflow(max_attempts=1, unordered_branches=True)
+    async def order(flow):
+        async def step(name):
+            await flow.step("work", work, name)
+
+        await asyncio.create_task(program(step))  # a step of the workflow's own task would handle every error
+
+    with app.testing():
+        with pytest.raises(JobFailed, match="pay"):
+            (handle := order.enqueue()).result(60)
+        handle.retry()
+        with suppress(JobFailed):
+            handle.result(60)
+        return handle.record().state.name, calls
+
+
+@pytest.mark.parametrize(
+    "program",
+    [first_waiter, first_waiter_of_a_caught_error, waiter_of_a_gather, logging_callback, later_task_of_a_group],
+)
+def test_retry_runs_a_step_whose_error_has_not_reached_the_next_one(program):
+    assert run_and_retry(program) == ("COMPLETED", ["pay", "next", "pay"])
+
+
+@pytest.mark.parametrize(
+    "program",
+    [
+        waiting_creator,
+        end_of_a_group,
+        reader_in_a_group,
+        task_of_a_callback,
+        task_that_raises_it_again,
+        second_awaiter_of_a_gather,
+        queue_and_except_block,
+    ],
+)
+def test_retry_does_not_run_a_step_whose_error_has_reached_the_next_one(program):
+    assert run_and_retry(program) == ("DEAD", ["pay", "next"])
