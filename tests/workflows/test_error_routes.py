@@ -47,10 +47,9 @@ async def waiter_of_a_gather(step):
         await asyncio.wait([batch])
         await step("next")
 
-    batch = asyncio.gather(step("pay"), return_exceptions=True)
+    batch = asyncio.gather(step("pay"))
     await finish(sibling())
-    if error := (await batch)[0]:
-        raise error
+    await batch
 
 
 async def logging_callback(step):
@@ -123,6 +122,25 @@ async def second_awaiter_of_a_gather(step):
     await finish(batch := asyncio.gather(step("pay")), settle())
 
 
+async def waiter_that_reads_a_gather(step):
+    async def settle():
+        await asyncio.wait([batch])
+        if batch.exception():
+            await step("next")
+
+    batch = asyncio.gather(step("pay"))
+    await finish(settle())
+    await batch
+
+
+async def future_that_a_callback_sets(step):
+    payment, error = asyncio.create_task(step("pay")), asyncio.Future()
+    payment.add_done_callback(lambda task: error.set_result(task.exception()))
+    if await error:
+        await step("next")
+    await payment
+
+
 async def queue_and_except_block(step):
     async def settle():
         try:
@@ -178,6 +196,8 @@ def test_retry_runs_a_step_whose_error_has_not_reached_the_next_one(program):
         task_of_a_callback,
         task_that_raises_it_again,
         second_awaiter_of_a_gather,
+        waiter_that_reads_a_gather,
+        future_that_a_callback_sets,
         queue_and_except_block,
     ],
 )

@@ -2,24 +2,21 @@
 
 With `return_exceptions=True`, only this distinguishes the task that reacts to an error from a sibling that has waited
 for a semaphore. asyncio has no public interface for this on every supported version, so this module uses private
-attributes of futures. Without those, it finds no awaiter and no unread exception.
+names of futures, task groups and callbacks. Without those, it finds no awaiter and no unread exception.
 """
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Container, Iterator
-from contextlib import suppress
-from functools import partial
 from itertools import chain, filterfalse
+from types import FunctionType
 from typing import Any
 
 from telha_queue.workflows.overlap.calls import branch_turns
-from telha_queue.workflows.overlap.tasks import ObservedTask, exception_of
+from telha_queue.workflows.overlap.tasks import MODULES_WITH_CLOSURES, ObservedTask, exception_of, referents
 
 Route = tuple[asyncio.Future[Any], ...]
-_MODULES_WITH_CLOSURES = ("asyncio.tasks", "anyio._backends._asyncio")
-"""The modules that define the callbacks of `gather`, `shield`, `wait` and anyio's task group."""
 
 
 def with_awaiters(future: asyncio.Future[Any], creators: Container[object]) -> list[asyncio.Future[Any]]:
@@ -31,7 +28,7 @@ def with_awaiters(future: asyncio.Future[Any], creators: Container[object]) -> l
     def awaiters(awaited: asyncio.Future[Any]) -> Iterator[asyncio.Future[Any]]:
         for callback in _callbacks_of(awaited):
             is_sibling = _is_wait(callback) and not any(route[-1] in creators for route in routes_from(callback))
-            if not (is_sibling and isinstance(future, ObservedTask)):
+            if not (is_sibling and isinstance(awaited, ObservedTask)):
                 yield from _futures_of(callback)
 
     path = [future]
@@ -93,17 +90,9 @@ def _is_wait(callback: object) -> bool:
 
 
 def _futures_of(callback: object) -> Iterator[asyncio.Future[Any]]:
-    for each in _referents(callback):
+    if isinstance(callback, FunctionType) and callback.__module__ not in MODULES_WITH_CLOSURES:
+        return
+    for each in referents(callback):
         # A task group has this future once its block has ended.
         if isinstance(found := getattr(each, "_on_completed_fut", each), asyncio.Future):
             yield found
-
-
-def _referents(callback: object) -> Iterator[object]:
-    yield getattr(callback, "__self__", None)  # `await` and `TaskGroup`
-    if isinstance(callback, partial):  # `wait_for`
-        yield from callback.args
-    elif getattr(callback, "__module__", None) in _MODULES_WITH_CLOSURES:
-        for cell in getattr(callback, "__closure__", None) or ():
-            with suppress(ValueError):  # not yet assigned
-                yield cell.cell_contents

@@ -2,9 +2,9 @@
 
 An error is first *received* by the task that called its step. When that task ends, the error passes to the task that
 was awaiting it, or else to its creator, once its exception has been retrieved. Any other task that *reads* the ended
-task, by awaiting it or retrieving its outcome, receives the error too. So does a done callback, but not the task that
-added it. A new task inherits what its creator has received. A call of the flow *handles* the errors that its task has
-received; other tasks are siblings.
+task, by awaiting it or retrieving its outcome, receives the error too. A new task inherits what its creator, or the
+done callback that creates it, has received. A call of the flow *handles* the errors that its task has received; other
+tasks are siblings.
 
 If the calling task is in an `except` block or has received an error, the call also *covers* the unread errors of its
 other branches. The step of a covered error runs again only if the workflow fails with that error.
@@ -40,8 +40,19 @@ _unread: ContextVar[frozenset[int]] = ContextVar("telha_unread_errors", default=
 _keys = count()
 _OWN_OUTCOME = -1
 """Precedes every index in a path. A task that raises or returns an error has received it, by whatever means."""
-_Read = tuple[asyncio.Task[Any], tuple[object, ...]]
-"""The task that was read, and the futures or the `TaskGroup` between it and its reader."""
+
+
+@dataclass(slots=True)
+class _Batch:
+    """The tasks that were read in one way. All awaiters of a `gather` share one."""
+
+    tasks: set[asyncio.Task[Any]]
+    is_open: bool = True
+    """Tasks may be added until one of its readers has received their errors."""
+
+
+_Read = tuple[_Batch, tuple[object, ...]]
+"""What was read, and the futures or the `TaskGroup` between that and its reader."""
 
 
 class Ending:
@@ -135,8 +146,10 @@ class RaisedErrors(dict[int, RaisedError]):
         """The errors that may reach each future, so that a call does not visit those of thousands of siblings."""
         self._keys_by_error: dict[int, list[int]] = {}
         """By the id of the exception."""
-        self._reads: dict[object, set[_Read]] = {}
+        self._reads: dict[object, list[_Read]] = {}
         """The reads of each task that `RaisedError.readers` does not reflect yet."""
+        self._batches: dict[object, _Batch] = {}
+        """The latest of each forwarder or direct reader."""
 
     def snapshot(self) -> list[RaisedError]:
         """Return the errors."""
@@ -170,20 +183,33 @@ class RaisedErrors(dict[int, RaisedError]):
         if not self:
             return
         self._apply_reads(task)
-        for key in self._keys_in(error_of(task)):
+        for key in self._keys_in_outcome(task):
             self._add_reader(key, task, _OWN_OUTCOME)
         if task not in self._keys_by_future:
             return
+        if (batch := self._batches.get(forwarder or reader)) is not None and batch.is_open:
+            batch.tasks.add(task)
+            return
+        batch = self._batches[forwarder or reader] = _Batch({task})
         routes = [(forwarder,)] if isinstance(forwarder, asyncio.TaskGroup) else [*routes_from(forwarder)]
+        reads = set()
         for route in routes or [()]:
             carriers = tuple(each for each in route if not isinstance(each, asyncio.Task))
             # An `await` of a future that has ended cannot be observed, so `reader` counts even if it is not waiting.
-            for each in {reader, *route} - {None, *carriers}:
-                self._reads.setdefault(each, set()).add((task, carriers))
+            reads |= {(each, carriers) for each in {reader, *route} - {None, *carriers}}
+        for each, carriers in reads:
+            self._reads.setdefault(each, []).append((batch, carriers))
 
     def on_inspected(self, task: asyncio.Task[Any]) -> None:
         """Let the tasks that the running callback creates inherit the error with which `task` has ended."""
-        _received.set(_received.get() | self._keys_in(error_of(task)))
+        _received.set(_received.get() | self._keys_in_outcome(task))
+
+    def _keys_in_outcome(self, task: asyncio.Task[Any]) -> set[int]:
+        """Like `_keys_in`. Many steps can raise one exception, so prefer those that are known to lead to `task`."""
+        if (error := error_of(task)) is None:
+            return set()
+        parts, expected = _parts_of(error), self._keys_by_future.get(task, ())
+        return {key for key in expected if (each := self.get(key)) and id(each.error) in parts} or self._keys_in(error)
 
     def _keys_in(self, error: BaseException | None) -> set[int]:
         """Return the keys of the errors that an exception consists of."""
@@ -191,13 +217,18 @@ class RaisedErrors(dict[int, RaisedError]):
 
     def _apply_reads(self, reader: asyncio.Task[Any] | None) -> None:
         """Pass errors on to a reader, except those that are still withheld from it."""
-        for task, carriers in self._reads.pop(reader, ()):
+        for batch, carriers in self._reads.pop(reader, ()):
             if any(map(is_withholding, carriers)):
-                self._reads.setdefault(reader, set()).add((task, carriers))
+                self._reads.setdefault(reader, []).append((batch, carriers))
                 continue
-            for key in self._keys_by_future.get(task, ()):
-                if (raised := self.get(key)) is not None:
-                    self._add_reader(key, reader, raised.index_of(task))
+            batch.is_open = False
+            for task in batch.tasks:
+                self._pass_on(task, reader)
+
+    def _pass_on(self, task: asyncio.Task[Any], reader: object) -> None:
+        for key in self._keys_by_future.get(task, ()):
+            if (raised := self.get(key)) is not None:
+                self._add_reader(key, reader, raised.index_of(task))
 
     def _add_reader(self, key: int, reader: object, index: int) -> None:
         if (raised := self.get(key)) is None:
@@ -245,7 +276,7 @@ class RaisedErrors(dict[int, RaisedError]):
             for future in each.path if each.is_in_stretch else ():
                 exception_of(future)  # the run may end before it awaits that task, which asyncio would log
         super().clear()
-        self._keys_by_future, self._keys_by_error, self._reads = {}, {}, {}
+        self._keys_by_future, self._keys_by_error, self._reads, self._batches = {}, {}, {}, {}
 
 
 def _parts_of(error: BaseException | None, leaves: Container[int] = ()) -> set[int]:
