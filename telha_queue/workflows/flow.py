@@ -329,16 +329,17 @@ class AsyncFlow(_BaseFlow):
     - An error is raised or retried once no step is running, and no step begins meanwhile. One step must therefore
       never wait for another. A stopping worker likewise stores the running steps first.
     - An error is *handled* once a task that has received it calls the flow, itself or in a task that it creates later.
-      A task receives an error by calling the step that raises it, by calling the flow in its `except` block, or by
-      retrieving the outcome of a task that has received it: with `await`, `result`, `exception` or the end of an
-      `asyncio.TaskGroup`. The workflow's first own call after all branches handles every error.
-    - An `asyncio.gather` retrieves outcomes for its caller and for the tasks that are waiting for it when it ends. To
+      A task receives an error by calling the step that raises it, by calling the flow in an `except` block that has
+      caught it, or by retrieving the outcome of a task that has received it: with `await`, `result`, `exception` or
+      the end of an `asyncio.TaskGroup`. The workflow's first own call after all branches handles every error.
+    - An `asyncio.gather` retrieves outcomes for its caller and for the tasks that are awaiting it when it ends. To
       defer or share its results, await it in an `async def` function, and run that function as a task.
     - Once a branch has returned, or a task or callback has retrieved its exception, its creator may receive its error
-      too. So may a task that the callback creates, and one that `FIRST_EXCEPTION` wakes. If the application sets a
-      task factory, an outcome counts as retrieved only by the first task that waits for it, or else by the creator.
-    - Any other task is a *sibling*, even if it finds the error in a queue or a shared list. To handle an error that
-      is found there, raise it and compensate in the `except` block.
+      too. So may a task that the callback creates, and one that uses `asyncio.wait` on a `gather` or with
+      `FIRST_EXCEPTION`. If the application sets a task factory, an outcome counts as retrieved only by the first task
+      that waits for it, or else by the creator.
+    - Any other task is a *sibling*, even if it finds the error in a queue, a shared list or a future that other code
+      has set. To handle an error that is found there, raise it and compensate in the `except` block.
     - If the workflow fails with an unhandled error, that step runs again. The failed steps of other branches also run
       again, unless the branch's creator has called the flow in an `except` block or after receiving another error.
     - The attempts are reset once the steps that ran together at the start of an attempt are all stored.

@@ -133,14 +133,6 @@ async def waiter_that_reads_a_gather(step):
     await batch
 
 
-async def future_that_a_callback_sets(step):
-    payment, error = asyncio.create_task(step("pay")), asyncio.Future()
-    payment.add_done_callback(lambda task: error.set_result(task.exception()))
-    if await error:
-        await step("next")
-    await payment
-
-
 async def queue_and_except_block(step):
     async def settle():
         try:
@@ -155,12 +147,12 @@ async def queue_and_except_block(step):
 
 
 def run_and_retry(program):
-    """Return the final state, and the calls of a program whose step "pay" fails once."""
+    """Return the final state, and the calls of a program in which each payment fails once."""
     app, calls = App("unused"), []
 
     async def work(name: str) -> None:
         await asyncio.to_thread(calls.append, name)
-        if calls == ["pay"]:
+        if name.startswith("pay") and calls.count(name) == 1:
             raise Permanent(name)
 
     @app.workflow(max_attempts=1, unordered_branches=True)
@@ -197,9 +189,40 @@ def test_retry_runs_a_step_whose_error_has_not_reached_the_next_one(program):
         task_that_raises_it_again,
         second_awaiter_of_a_gather,
         waiter_that_reads_a_gather,
-        future_that_a_callback_sets,
         queue_and_except_block,
     ],
 )
 def test_retry_does_not_run_a_step_whose_error_has_reached_the_next_one(program):
     assert run_and_retry(program) == ("DEAD", ["pay", "next"])
+
+
+def test_awaiter_of_a_gather_does_not_receive_an_error_that_the_gather_drops_later():
+    async def program(step):
+        async def pay_late():
+            await until_done(batch)
+            await step("pay late")
+
+        async def settle():
+            await returning_its_error(batch)
+            await until_done(late)
+            await step("next")
+
+        batch = asyncio.gather(step("pay"), late := asyncio.create_task(pay_late()))
+        await finish(settle())
+        await late
+
+    assert run_and_retry(program) == ("COMPLETED", ["pay", "pay late", "next", "pay late"])
+
+
+def test_reader_receives_every_member_of_an_exception_group():
+    async def program(step):
+        async def collect():
+            raise ExceptionGroup("payments", [await errors.get(), await returning_its_error(step("pay again"))])
+
+        payment, errors = asyncio.create_task(step("pay")), asyncio.Queue()
+        payment.add_done_callback(lambda task: errors.put_nowait(task.exception()))
+        [group] = await asyncio.gather(collect(), return_exceptions=True)
+        await step("next")
+        raise group
+
+    assert run_and_retry(program) == ("DEAD", ["pay", "pay again", "next"])

@@ -9,14 +9,17 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Container, Iterator
+from contextlib import suppress
+from functools import partial
 from itertools import chain, filterfalse
-from types import FunctionType
 from typing import Any
 
 from telha_queue.workflows.overlap.calls import branch_turns
-from telha_queue.workflows.overlap.tasks import MODULES_WITH_CLOSURES, ObservedTask, exception_of, referents
+from telha_queue.workflows.overlap.tasks import ObservedTask, exception_of
 
 Route = tuple[asyncio.Future[Any], ...]
+_MODULES_WITH_CLOSURES = ("asyncio.tasks", "anyio._backends._asyncio")
+"""The modules that define the callbacks of `gather`, `shield`, `wait` and anyio's task group."""
 
 
 def with_awaiters(future: asyncio.Future[Any], creators: Container[object]) -> list[asyncio.Future[Any]]:
@@ -63,6 +66,11 @@ def routes_from(callback: object) -> Iterator[Route]:
             yield route
 
 
+def has_ended(callback: object) -> bool:
+    """Whether a future that a callback would set has already ended."""
+    return any(each.done() for each in _futures_of(callback))
+
+
 def has_unread_exception(future: asyncio.Future[Any]) -> bool:
     """Whether a future has ended with an exception that nothing has retrieved. Does not retrieve it."""
     return getattr(future, "_log_traceback", False)
@@ -90,9 +98,17 @@ def _is_wait(callback: object) -> bool:
 
 
 def _futures_of(callback: object) -> Iterator[asyncio.Future[Any]]:
-    if isinstance(callback, FunctionType) and callback.__module__ not in MODULES_WITH_CLOSURES:
-        return
-    for each in referents(callback):
+    for each in _referents(callback):
         # A task group has this future once its block has ended.
         if isinstance(found := getattr(each, "_on_completed_fut", each), asyncio.Future):
             yield found
+
+
+def _referents(callback: object) -> Iterator[object]:
+    yield getattr(callback, "__self__", None)  # `await` and `TaskGroup`
+    if isinstance(callback, partial):  # `wait_for`
+        yield from callback.args
+    elif getattr(callback, "__module__", None) in _MODULES_WITH_CLOSURES:
+        for cell in getattr(callback, "__closure__", None) or ():
+            with suppress(ValueError):  # not yet assigned
+                yield cell.cell_contents

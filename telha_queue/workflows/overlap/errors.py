@@ -24,6 +24,7 @@ from weakref import ref
 
 from telha_queue.workflows.overlap.awaiters import (
     current_with_awaiters,
+    has_ended,
     has_failed,
     has_unread_exception,
     is_withholding,
@@ -44,7 +45,7 @@ _OWN_OUTCOME = -1
 
 @dataclass(slots=True)
 class _Batch:
-    """The tasks that were read in one way. All awaiters of a `gather` share one."""
+    """The tasks that one forwarder or task has read. All awaiters of a `gather` share one."""
 
     tasks: set[asyncio.Task[Any]]
     is_open: bool = True
@@ -187,10 +188,11 @@ class RaisedErrors(dict[int, RaisedError]):
             self._add_reader(key, task, _OWN_OUTCOME)
         if task not in self._keys_by_future:
             return
-        if (batch := self._batches.get(forwarder or reader)) is not None and batch.is_open:
+        source = forwarder or reader, has_ended(forwarder)  # the awaiters of a `gather` miss what it reads later
+        if (batch := self._batches.get(source)) is not None and batch.is_open:
             batch.tasks.add(task)
             return
-        batch = self._batches[forwarder or reader] = _Batch({task})
+        batch = self._batches[source] = _Batch({task})
         routes = [(forwarder,)] if isinstance(forwarder, asyncio.TaskGroup) else [*routes_from(forwarder)]
         reads = set()
         for route in routes or [()]:
@@ -205,15 +207,18 @@ class RaisedErrors(dict[int, RaisedError]):
         _received.set(_received.get() | self._keys_in_outcome(task))
 
     def _keys_in_outcome(self, task: asyncio.Task[Any]) -> set[int]:
-        """Like `_keys_in`. Many steps can raise one exception, so prefer those that are known to lead to `task`."""
+        """Return the keys of the errors that a task has raised or returned.
+
+        Many steps can raise the same exception, so prefer those that are known to lead to the task.
+        """
         if (error := error_of(task)) is None:
             return set()
         parts, expected = _parts_of(error), self._keys_by_future.get(task, ())
-        return {key for key in expected if (each := self.get(key)) and id(each.error) in parts} or self._keys_in(error)
+        known = {key: id(each.error) for key in expected if (each := self.get(key)) and id(each.error) in parts}
+        return {*known, *self._keys_of(parts.difference(known.values()))}
 
-    def _keys_in(self, error: BaseException | None) -> set[int]:
-        """Return the keys of the errors that an exception consists of."""
-        return {key for part in _parts_of(error) for key in self._keys_by_error.get(part, ()) if key in self}
+    def _keys_of(self, exception_ids: Iterable[int]) -> set[int]:
+        return {key for each in exception_ids for key in self._keys_by_error.get(each, ()) if key in self}
 
     def _apply_reads(self, reader: asyncio.Task[Any] | None) -> None:
         """Pass errors on to a reader, except those that are still withheld from it."""
@@ -253,8 +258,8 @@ class RaisedErrors(dict[int, RaisedError]):
         """
         if _received.get().issuperset(self):
             return set()
-        task, caught = current_task(), sys.exception()
-        arrived, unseen = self._keys_in(caught), set[int]()
+        task, caught = current_task(), _parts_of(sys.exception())
+        arrived, unseen = self._keys_of(caught), set[int]()
         self._apply_reads(task)
         expected = {key: each for key in self._keys_by_future.pop(task, ()) if (each := self.get(key)) is not None}
         for key, each in expected.items():
@@ -262,7 +267,7 @@ class RaisedErrors(dict[int, RaisedError]):
                 arrived.add(key)
             elif each.holder is task:
                 (unseen if each.may_be_unseen else arrived).add(key)
-        if arrived or caught is not None:  # a reaction to one failure may also undo what other failed tasks have done
+        if arrived or caught:  # a reaction to one failure may also undo what other failed tasks have done
             unread = {key for key, each in expected.items() if each.first_running is task} - unseen
             _unread.set(_unread.get().intersection(self) | unread)
             _received.set(_received.get().intersection(self) | arrived)

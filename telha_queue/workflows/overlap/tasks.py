@@ -3,18 +3,13 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Generator, Iterator
-from contextlib import suppress
+from collections.abc import Callable, Generator
 from contextvars import Context, ContextVar
-from functools import partial
 from types import FunctionType
 from typing import Any, NamedTuple, Protocol
 from weakref import ref
 
 from telha_queue.workflows.overlap.calls import running_call
-
-MODULES_WITH_CLOSURES = ("asyncio.tasks", "anyio._backends._asyncio")
-"""The modules that define the callbacks of `gather`, `shield`, `wait` and anyio's task group."""
 
 
 class TaskObserver(Protocol):
@@ -117,30 +112,15 @@ class ObservedTask(asyncio.Task[Any]):
 
 
 def _identify(callback: object) -> _Callback | None:
-    """Describe a callback that is being added, if it forwards: it is asyncio's or anyio's, or has a future to set."""
+    """Describe a callback that is being added. Only those of asyncio and anyio are known to forward an outcome."""
     bound_to, owner = getattr(callback, "__self__", None), current_task()
     if isinstance(bound_to, asyncio.TaskGroup) and (parent := getattr(bound_to, "_parent_task", owner)):
         return _Callback(ref(parent), ref(bound_to), is_of_group=True)
     if isinstance(bound_to, asyncio.Task):
         return _Callback(ref(bound_to), None)
-    if owner is None:
-        return None
-    if isinstance(callback, FunctionType) and callback.__module__ in MODULES_WITH_CLOSURES:
+    if owner and isinstance(callback, FunctionType) and (callback.__module__ or "").startswith(("asyncio.", "anyio.")):
         return _Callback(ref(owner), ref(callback))
-    if any(isinstance(each, asyncio.Future) and not isinstance(each, asyncio.Task) for each in referents(callback)):
-        return _Callback(ref(owner), None)
     return None
-
-
-def referents(callback: object) -> Iterator[object]:
-    """Yield the objects that a callback is bound to or closes over."""
-    yield getattr(callback, "__self__", None)  # `await` and `TaskGroup`
-    if isinstance(callback, partial):  # `wait_for`
-        yield from callback.args
-    elif isinstance(callback, FunctionType):
-        for cell in callback.__closure__ or ():
-            with suppress(ValueError):  # not yet assigned
-                yield cell.cell_contents
 
 
 class _Factory:
