@@ -111,4 +111,5 @@ def _referents(callback: object) -> Iterator[object]:
     elif getattr(callback, "__module__", None) in _MODULES_WITH_CLOSURES:
         for cell in getattr(callback, "__closure__", None) or ():
             with suppress(ValueError):  # not yet assigned
-                yield cell.cell_contents
+                if not isinstance(cell.cell_contents, asyncio.Task):  # Python 3.14 adds the caller, waiting or not
+                    yield cell.cell_contents
