@@ -16,8 +16,9 @@ def run_python(program: str) -> str:
 
 def test_import_loads_no_third_party_package_or_rocksdb():
     # Ignore modules loaded at interpreter startup (by .pth files, for example) and Cython's file-less runtime modules.
+    # On Python 3.15, `traceback` imports a module that `sys.stdlib_module_names` lacks.
     loaded = run_python(
-        "import sys; before = set(sys.modules); import telha_queue;"
+        "import sys, traceback; before = set(sys.modules); import telha_queue;"
         "print(*(name for name in set(sys.modules) - before if sys.modules[name].__dict__.get('__spec__')))"
     ).split()
     assert {name.partition(".")[0] for name in loaded} - sys.stdlib_module_names == {"telha_queue"}

@@ -91,7 +91,7 @@ def test_library_messages(dead, error, expected):
 def test_names_in_builtin_errors_are_kept(dead, code, tmp_path):
     (tmp_path / "code.py").write_text(code, encoding="utf-8")
     with pytest.raises((KeyError, AttributeError, NameError, ImportError, TypeError)) as raised:
-        runpy.run_path(str(tmp_path / "code.py"))
+        runpy.run_path(str(tmp_path / "code.py"), run_name="__main__")  # Python 3.15 warns about any other name
     assert cause_of(dead(format_error(raised.value))) == f"{raised.typename}: {raised.value}"
 
 
