@@ -1,7 +1,8 @@
 """Silently drops the packets of one or two clients, directly and in front of PgBouncer, while the others keep working.
 
-Pass criteria: those of workload.py; no call of a connected client takes longer than MAX_BLOCKED_SECS; and if a client
-gives up on a lease whose reply was lost, its jobs become available again without using an attempt.
+Pass criteria: those of workload.py; no call of a connected client takes longer than MAX_BLOCKED_SECS; no server
+session keeps waiting for a client that has vanished; and if a client gives up on a lease whose reply was lost, its jobs
+become available again without using an attempt.
 """
 
 from __future__ import annotations
@@ -36,6 +37,10 @@ PAUSE_SECS = 0.02
 LARGE_MESSAGE_BYTES = 16384
 IMPATIENT_JOBS = 5
 BLOCKED_LIMIT_CHANGES = "SELECT pid FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query ~ 'apply_limits'"
+ABANDONED_TRANSACTIONS = f"""SELECT query FROM pg_stat_activity
+    WHERE wait_event_type = 'Client' AND xact_start < now() - interval '{LONG_SECS} s'"""
+POOLER_TIMEOUTS = ("tcp_keepidle = 4", "tcp_keepintvl = 1", "tcp_user_timeout = 8000")
+"""Those that docs/guides/postgres.md requires."""
 
 
 class Moment(Enum):
@@ -80,7 +85,7 @@ class TcpServer(Server):
 class TcpPgBouncer(PgBouncer):
     def __init__(self, server: Server) -> None:
         super().__init__(server, pool_size=2 * CLIENTS)
-        self._settings.append(f"listen_addr = {SERVER}")
+        self._settings += [f"listen_addr = {SERVER}", *POOLER_TIMEOUTS]
 
 
 def run(request: Request, *, is_pooled: bool = False) -> Result:
@@ -143,6 +148,8 @@ class _Run:
         self._counters["longest block (ms)"] = max(self._counters["longest block (ms)"], round(1000 * blocked_secs))
         if blocked_secs > MAX_BLOCKED_SECS:
             self._failures.append(f"{partition}: clients {victims} blocked another for {blocked_secs:.0f} s")
+        if abandoned := self._server.execute(ABANDONED_TRANSACTIONS):
+            self._failures.append(f"{partition}: these transactions still wait for a vanished client: {abandoned}")
 
     def _cut_off(self, victims: list[int], partition: Partition, rng: Random) -> ExitStack:
         """Bring about the partition's moment and start dropping packets, until the returned stack is closed."""
