@@ -76,8 +76,8 @@ from telha_queue.facade.waiting import (
     MAX_TICKET,
     LeaseRequest,
     lease_within,
+    next_due,
     ready_ticket,
-    ticket_time_us,
     wait_ready,
     wait_until_finished,
 )
@@ -805,7 +805,7 @@ class Queue(QueueBase):
     def next_due(self, scope: Scope | None, kinds: KindArgument, ticket: int) -> int | None:
         """Return the earliest `not_before` of the jobs that were still delayed when `ticket` was issued, or None."""
         key, pairs = None if scope is None else scope_key(scope), kind_filter(kinds)
-        return self._engine.next_due_us(key, pairs, ticket_time_us(check.integer("ticket", ticket, 0, MAX_TICKET)))
+        return next_due(key, pairs, check.integer("ticket", ticket, 0, MAX_TICKET), self._engine, self._now_us)
 
     def wake(self) -> None:
         """Wake all blocked calls so that they check their condition again. Does nothing if the queue is closed.

@@ -77,10 +77,15 @@ def ready_ticket(scope: bytes | None, engine: Engine, now_us: Clock) -> int:
     return now_us() << _TICKET_BITS | counter & _COUNTER_MASK
 
 
+def next_due(scope: bytes | None, kinds: Kinds, ticket: int, engine: Engine, now_us: Clock) -> int | None:
+    """See `Queue.next_due`. A future time counts as now, because an engine may advance its clock to any it is given."""
+    return engine.next_due_us(scope, kinds, min(ticket_time_us(ticket), now_us()))
+
+
 def wait_ready(scope: bytes | None, kinds: Kinds, ticket: int, wait_us: int, engine: Engine, now_us: Clock) -> None:
     """Sleep until a matching job may have become ready since the ticket was issued, or for at most `wait_us`."""
     if not engine.capabilities.wakes_when_due:
-        due_us = engine.next_due_us(scope, kinds, ticket_time_us(ticket))
+        due_us = next_due(scope, kinds, ticket, engine, now_us)
         if due_us is not None:
             wait_us = min(wait_us, max(due_us - now_us(), 0))
     engine.wait_ready(scope, kinds, ticket & _COUNTER_MASK, wait_us)

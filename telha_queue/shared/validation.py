@@ -108,7 +108,7 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "now_us": None if queue._clock is None else current_time,
         "ready_at_us": _optional(current_time),
         "reap_expired.now_us": queue._advance_clock,
-        "next_due_us.now_us": check_time,
+        "next_due_us.now_us": lambda at_us: min(check_time(at_us), current_time(at_us)),
         "scope": _optional(_scope),
         **{
             f"{name}.scope": _scope

@@ -162,3 +162,16 @@ def test_wait_ready_rejects_invalid_arguments(queue):
     for call in (queue.ready_ticket, lambda bad: queue.wait_ready(bad, None, 0, 0)):
         with pytest.raises(InvalidScope):
             call("acme")
+
+
+@pytest.mark.parametrize("method", ["next_due", "wait_ready"])
+def test_ticket_from_the_future_does_not_advance_the_clock(queue, method):
+    queue.set_limit("slots", by="scope", running=5)
+    queue.enqueue(ACME, "embed", delay_secs=60)
+    expiring = queue.enqueue(OTHER, "embed", expires_secs=60)
+    ticket = queue.ready_ticket(ACME) + (3_600_000_000 << 64)
+    if method == "next_due":
+        assert queue.next_due(ACME, None, ticket) == START_US + 60_000_000
+    else:
+        queue.wait_ready(ACME, None, ticket, 0)
+    assert [job.job_id for job in queue.lease_many(None, 2, worker_id="w")] == [expiring.job_id]

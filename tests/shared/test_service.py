@@ -262,3 +262,10 @@ def test_server_restores_a_deleted_socket(monkeypatch, store, tmpfs_path):
         assert restored.wait(TIMEOUT_SECS)
         with closing(dial(path)) as channel:
             assert channel.call("clients", ()) == [os.getpid()]
+
+
+def test_next_due_at_a_future_time_does_not_advance_the_clock(connect, store):
+    store.set_limit("slots", by="scope", running=5)
+    delayed = store.enqueue(SCOPE, "kind", delay_secs=3600)
+    assert connect().call("next_due_us", (SCOPE.key, None, 2**63 - 1)) == delayed.not_before
+    assert store.lease_next(SCOPE, worker_id="w") is None

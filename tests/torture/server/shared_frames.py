@@ -29,6 +29,8 @@ from tests.torture.harness import Harness, Request, Result, total
 CONFIG = QueueConfig(durability="os", max_payload_bytes=20_000)
 SCOPE = Scope.named("fuzz")
 FRAMES_PER_QUEUE = 2000
+MAX_LEAD_US = 10**6
+"""Jobs that are created together get consecutive timestamps, which may be slightly ahead."""
 ODD_VALUES: tuple[object, ...] = (
     *(None, True, False, 0, 1, -1, 256, 1001, 2**32, 2**63 - 1, 2**64 - 1, -(2**63), 0.5, float("nan")),
     *("", "\0", "\ud800", "é" * 200, "x" * 5000, b"", bytes(16), b"\xff" * 16, bytes(31) + b"\1", bytes(20_001)),
@@ -169,6 +171,8 @@ def fuzz(directory: Path, frames: int, rng: random.Random) -> Result:
         channel.close()
         failures += map(str, bystander.call("fsck", (False,)).findings)
         failures += invalid_jobs(queue)
+        if (lead_us := queue._engine.last_seen_us() - queue.now_us()) > MAX_LEAD_US:
+            failures.append(f"a frame has moved the store's clock {lead_us} us ahead of the queue's")
     return Result(frames, counters["accepted"], counters=counters, failures=tuple(failures))
 
 
