@@ -145,7 +145,7 @@ cdef inline Status oldest_ready(
     # Jobs created together get consecutive timestamps, so a ready job's created_at may be ahead of the clock.
     until_us = <int64_t>store.last_seen_us()
     request.now_us = store.advance_time(request.now_us)
-    until_us = max(until_us, request.now_us)
+    until_us = min(max(until_us, request.now_us), INT64_MAX - 1)  # the caches report INT64_MAX when they are empty
     query_lock = MutexLock(store.windows.oldest_ready.query_mutex)
     lock = MutexLock(store.mutex)
     status = advance_pauses(store, request.now_us)
@@ -281,7 +281,7 @@ cdef inline Status _find_oldest(
     while status.ok():
         # More jobs may be ahead of the clock than the cache can hold. Rebuild for those only once, or this would loop
         # forever.
-        required_until_us = request.now_us if is_rebuilt else until_us
+        required_until_us = min(request.now_us, until_us) if is_rebuilt else until_us
         if not query.is_tracking() or query.has_evicted_before(min(query.earliest_us(), required_until_us + 1)):
             delayed.clear()
             query.reset()

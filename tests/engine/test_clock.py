@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from telha_queue.errors import LeaseConflict
-from telha_queue.job import JobState
+from telha_queue.job import Exact, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import START_US, ManualClock
@@ -152,6 +152,16 @@ def test_jobs_enqueued_at_max_timestamp_do_not_collide(engine):
     queue = Queue(engine, None, ManualClock(MAX_TIME_US))
     jobs = {queue.enqueue(ACME, "embed").job_id for _ in range(3)}
     assert {queue.lease_next(ACME, worker_id="w").job_id for _ in range(3)} == jobs
+
+
+@pytest.mark.parametrize("kinds", [None, "embed", Exact("embed")], ids=["all", "prefix", "exact"])
+def test_oldest_ready_at_max_timestamp(engine, clock, kinds):
+    queue = Queue(engine, None, clock)
+    job = queue.enqueue(ACME, "embed")
+    clock.set_us(MAX_TIME_US)
+    assert queue.oldest_ready(ACME, kinds) == job.created_at
+    queue.lease_next(ACME, worker_id="w")
+    assert queue.oldest_ready(ACME, kinds) is None
 
 
 def test_last_seen_tracks_latest_job_timestamp(engine, clock):
