@@ -20,4 +20,5 @@ def pack_ticket(counter: int, now_us: int) -> int:
 def unpack_time_us(ticket: int, now_us: int) -> int:
     """Return the time, rounded down, of a ticket that was issued no later than `now_us`."""
     now = now_us // TIME_UNIT_US
-    return (now - (now - (ticket >> COUNTER_BITS) & TIME_MASK)) * TIME_UNIT_US
+    age = now - (ticket >> COUNTER_BITS) & TIME_MASK
+    return max(now - age, 0) * TIME_UNIT_US  # a time in the future wraps, and an engine cannot take a negative one

@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from telha_queue import Exact, JobSpec, Queue, QueueConfig, Scope
+from telha_queue.facade.tickets import pack_ticket, unpack_time_us
 from telha_queue.facade.wakeup_queue import WakeupQueue
 from telha_queue.testing import ManualClock
 from tests.polling import wait_until
@@ -225,3 +226,8 @@ def test_opened_rate_window_wakes_a_waiter(tmp_path: Path) -> None:
         assert not wakeups.wait(ACME, None, ticket, 0.01)
         now_us[0] += 60_000_000
         assert wakeups.wait(ACME, None, ticket, TIMEOUT_SECS)
+
+
+@pytest.mark.parametrize("now_us", [0, 10**9, 2**50])
+def test_ticket_from_the_future_has_a_valid_past_time(now_us: int) -> None:
+    assert 0 <= unpack_time_us(pack_ticket(0, now_us + 10**6), now_us) <= now_us
