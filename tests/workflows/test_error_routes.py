@@ -2,6 +2,7 @@
 
 import asyncio
 from contextlib import suppress
+from functools import partial
 
 import pytest
 
@@ -55,6 +56,18 @@ async def waiter_of_a_gather(step):
 async def logging_callback(step):
     payment = asyncio.create_task(step("pay"))
     payment.add_done_callback(lambda task: task.exception())
+    await until_done(payment)
+    await step("next")
+    await payment
+
+
+async def callback_with_a_lazy_argument(step):
+    class Request:
+        def __getattr__(self, name):
+            raise RuntimeError("there is no request")
+
+    payment = asyncio.create_task(step("pay"))
+    payment.add_done_callback(partial(lambda request, task: None, Request()))
     await until_done(payment)
     await step("next")
     await payment
@@ -173,7 +186,14 @@ def run_and_retry(program):
 
 @pytest.mark.parametrize(
     "program",
-    [first_waiter, first_waiter_of_a_caught_error, waiter_of_a_gather, logging_callback, later_task_of_a_group],
+    [
+        first_waiter,
+        first_waiter_of_a_caught_error,
+        waiter_of_a_gather,
+        logging_callback,
+        callback_with_a_lazy_argument,
+        later_task_of_a_group,
+    ],
 )
 def test_retry_runs_a_step_whose_error_has_not_reached_the_next_one(program):
     assert run_and_retry(program) == ("COMPLETED", ["pay", "next", "pay"])

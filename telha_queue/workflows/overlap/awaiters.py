@@ -105,9 +105,11 @@ def _futures_of(callback: object) -> Iterator[asyncio.Future[Any]]:
 
 
 def _referents(callback: object) -> Iterator[object]:
-    yield getattr(callback, "__self__", None)  # `await` and `TaskGroup`
-    if isinstance(callback, partial):  # `wait_for`
-        yield from callback.args
+    """Yield what a callback of asyncio or anyio refers to. Inspecting a user's objects could run their code."""
+    if isinstance(bound_to := getattr(callback, "__self__", None), (asyncio.Task, asyncio.TaskGroup)):
+        yield bound_to
+    elif isinstance(callback, partial) and getattr(callback.func, "__module__", None) in _MODULES_WITH_CLOSURES:
+        yield from callback.args  # `wait_for`
     elif getattr(callback, "__module__", None) in _MODULES_WITH_CLOSURES:
         for cell in getattr(callback, "__closure__", None) or ():
             with suppress(ValueError):  # not yet assigned
