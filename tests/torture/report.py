@@ -5,6 +5,7 @@ from __future__ import annotations
 import fcntl
 import hashlib
 import json
+import sys
 from collections import Counter
 from collections.abc import Iterable
 from datetime import UTC, datetime
@@ -46,6 +47,7 @@ def save(harness: Harness, result: Result, scale: str, seed: int, why: str = "")
     row = {
         **result._asdict(),
         "counters": dict(result.counters),
+        "failures": [*map(_with_relative_paths, result.failures)],
         "scale": scale,
         "seed": seed,
         "why": why,
@@ -62,6 +64,11 @@ def save(harness: Harness, result: Result, scale: str, seed: int, why: str = "")
         temporary = RESULTS_FILE.with_suffix(".new")
         temporary.write_text(json.dumps(read() | {harness.name: row}, indent=1, sort_keys=True) + "\n")
         temporary.replace(RESULTS_FILE)
+
+
+def _with_relative_paths(failure: str) -> str:
+    """Results are committed, so a traceback must not say where the checkout and Python are."""
+    return failure.replace(f"{ROOT}/", "").replace(f"{sys.base_prefix}/", "")
 
 
 def source_hash(with_outer_layers: bool = False) -> str:

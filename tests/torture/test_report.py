@@ -125,3 +125,8 @@ def test_report_shows_reason_for_reduced_count():
     text = report.render(HARNESSES, report.read())
     assert "- Harnesses shortened: 1 (short of time)\n" in text
     assert text.count("short of time") == 1
+
+
+def test_saved_failure_has_no_path_of_the_checkout():
+    report.save(backoff.HARNESS, Result(1, failures=(f'File "{report.ROOT}/setup.py"',)), "ci", 1)
+    assert report.read()["backoff"]["failures"] == ['File "setup.py"']
