@@ -73,6 +73,21 @@ async def callback_with_a_lazy_argument(step):
     await payment
 
 
+async def task_with_a_lazy_result(step):
+    class User:
+        @property
+        def __class__(self):
+            raise RuntimeError("there is no request")
+
+    async def current_user():
+        return User()
+
+    await until_done(payment := asyncio.create_task(step("pay")))
+    await asyncio.create_task(current_user())
+    await step("next")
+    await payment
+
+
 async def later_task_of_a_group(step):
     async with asyncio.TaskGroup() as group:
         await until_done(payment := group.create_task(returning_its_error(step("pay"))))
@@ -192,6 +207,7 @@ def run_and_retry(program):
         waiter_of_a_gather,
         logging_callback,
         callback_with_a_lazy_argument,
+        task_with_a_lazy_result,
         later_task_of_a_group,
     ],
 )

@@ -57,7 +57,8 @@ def error_of(task: asyncio.Task[Any]) -> BaseException | None:
     """Like `exception_of`, for a task that has ended, and may have returned the exception instead."""
     if (error := exception_of(task)) is not None or task.cancelled():
         return error
-    return value if isinstance(value := asyncio.Task.result(task), BaseException) else None
+    value = asyncio.Task.result(task)
+    return value if issubclass(type(value), BaseException) else None  # `isinstance` would evaluate a lazy object
 
 
 def current_task() -> asyncio.Task[Any] | None:
