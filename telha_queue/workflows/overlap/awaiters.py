@@ -52,7 +52,7 @@ def routes_from(callback: object) -> Iterator[Route]:
 
     It ends with the task that receives the value, or else with a future that nothing awaits yet.
     """
-    pending: list[Route] = [(each,) for each in _futures_of(callback) if not isinstance(each, asyncio.Task)]
+    pending: list[Route] = [(each,) for each in _futures_of(callback)]
     seen = set()
     while pending:
         last = (route := pending.pop())[-1]
