@@ -7,8 +7,8 @@ A result is the ratio of median times, with the two queues alternating for three
 loopback HTTP. The first call on the large queue is reported separately, because it may fill a cache. The search
 examines 10,000 jobs in both queues.
 
-Known limit: on RocksDB, listing the newest jobs of all states can exceed its bound of 2. Version 0.3.0 measured 2.33
-(3.4 ms against 1.5 ms).
+Known limit: on RocksDB, listing the newest jobs of all states can exceed its bound of 2. Version 0.6.0 measured 2.48
+(4.9 ms against 2.0 ms).
 """
 
 from __future__ import annotations

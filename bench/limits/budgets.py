@@ -2,8 +2,11 @@
 
 Both queues have the same backlog, and the plain rate has no overrides.
 
-Known limit: on RocksDB, a lease of 50 jobs with 100,000 overrides can exceed its bound of 1.2. Version 0.4.0 measured
-1.24 (633 us against 509 us).
+Known limits: a lease of 50 jobs can exceed its bound in two cases. The figures are from version 0.6.0.
+
+- On RocksDB with 100,000 overrides, the ratio is 1.26 (544 us against 432 us).
+- On PostgreSQL, it is 2.4 to 2.9 (36 to 42 ms against 15 ms), because a lease checks a budget for each job, and a
+  plain rate for a batch of jobs.
 """
 
 from __future__ import annotations
