@@ -100,10 +100,10 @@ test: build .venv/.browser $(if $(ARGS),,.venv/.released) ## Run the quick test 
 test-programs: .venv/.made
 	@$(SYSTEM) $(TELHA_ROCKSDB) pgbouncer iproute2 uwsgi nginx zsh fish || true # their tests report a missing one
 
-test-all: test-programs ## Run the full test suite (about 45 minutes)
+test-all: test-programs ## Run the full test suite (45 to 90 minutes)
 	@$(MAKE) --no-print-directory test ARGS="$(PARALLEL) $(ARGS)"
 
-test-part: ## Run all tests of one part (under 10 minutes): make test-part PART=worker
+test-part: ## Run all tests of one part: make test-part PART=worker
 	@$(if $(PART),,$(error set PART to one of the parts in tests/parts.py, as in make test-part PART=worker))
 	@$(MAKE) --no-print-directory test-all ARGS="--part=$(PART) $(ARGS)"
 
