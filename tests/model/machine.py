@@ -100,10 +100,11 @@ class Machine:
         else:
             assert _comparable(actual) == _comparable(expected), f"{name} returned {actual!r}, expected {expected!r}"
             assert not self._id_bits, f"{name} created fewer jobs in the reference"
+        # Not `now_us`, because a call with nothing to do does not read the clock.
         if name in LEASE_CALLS:
-            self.limits.record_starts(_records(actual), self.now_us())
+            self.limits.record_starts(_records(actual), self.clock.latest_us)
         elif name == "finish_many" and not isinstance(actual, JobError):
-            self.limits.record_starts(actual[1], self.now_us())
+            self.limits.record_starts(actual[1], self.clock.latest_us)
         self.acknowledged += not isinstance(actual, JobError)
         self._lease_conflict = isinstance(actual, LeaseConflict)
         return actual

@@ -6,11 +6,13 @@ TELHA_SEED reproduces a failure. TELHA_ORACLE_EXAMPLES scales the length of the 
 from __future__ import annotations
 
 import os
+from contextlib import closing
 
 import pytest
 
 from tests.model import driver
-from tests.model.rules import RULES
+from tests.model.machine import Machine
+from tests.model.rules import ACME, RULES
 from tests.seed import SEED
 from tests.selection import scaled
 
@@ -33,6 +35,15 @@ STEPS_PER_EXAMPLE = {
 def test_engine_matches_reference(engines, profile):
     _, failure = driver.explore(engines, profile, SEED, EXAMPLES * STEPS_PER_EXAMPLE[profile] // engines.slowdown)
     assert failure is None, failure
+
+
+def test_oracle_ignores_a_time_that_no_queue_has_read(engines):
+    with closing(Machine(engines, driver.CONFIG, all_features=False)) as machine:
+        machine.call("finish_many", [], n=0)
+        machine.move_clock(-10_000_000)
+        machine.call("enqueue", ACME, "a", delay_secs=1)
+        machine.check_step(1, may_purge=False)
+        assert machine.ready_ids(ACME, None) == machine.call("lease_many", ACME, n=1, worker_id="w") == []
 
 
 def test_every_rule_belongs_to_a_profile():
