@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from tests.checks.pages import ROOT
-from tests.checks.test_examples import EXAMPLE, PAGES, README
+from tests.checks.test_examples import EXAMPLE, PAGES, README, lacks_package
 
 OPTIONS = {
     "mypy": ["--check-untyped-defs", "--disable-error-code=import-untyped", "--follow-imports=silent"],
@@ -25,6 +25,8 @@ def test_examples_pass(checker: str, tmp_path: Path) -> None:
     pytest.importorskip(checker, reason="install the typecheck extra")
     for path, text in {ROOT / "README.md": README, **PAGES}.items():
         for number, example in enumerate(EXAMPLE.finditer(text), 1):
+            if lacks_package(example[1]):
+                continue
             padding = "\n" * text.count("\n", 0, example.start(1))  # errors then have the page's line numbers
             (tmp_path / f"{path.parent.name}_{path.stem}_{number}.py").write_text(padding + example[1])
     result = subprocess.run(

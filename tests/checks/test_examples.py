@@ -25,6 +25,11 @@ EXAMPLES = [
 ]
 
 
+def lacks_package(program: str) -> bool:
+    """Return whether an example needs the extra test-examples, and that extra is not installed."""
+    return "from agents import" in program and find_spec("agents") is None
+
+
 def run_example(program: str, directory: Path) -> subprocess.CompletedProcess[str]:
     script = directory / "example.py"
     script.write_text(program)
@@ -58,7 +63,7 @@ def test_all_examples_are_collected() -> None:
     keep=["agents-1", "getting-started-1", "tasks-1", "workflows-1", "schedules-1", "server-1", "postgres-1"]
 )
 def test_example_output(shared_directory: Path, program: str, output: str, request, monkeypatch) -> None:
-    if "from agents import" in program and find_spec("agents") is None:
+    if lacks_package(program):
         pytest.skip("the extra test-examples is not installed")
     if "DATABASE_URL" in program:
         monkeypatch.setenv("DATABASE_URL", request.getfixturevalue("database_url"))
