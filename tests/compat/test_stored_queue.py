@@ -180,11 +180,17 @@ def test_snapshot_restores(recording, expected, clock):
         assert restored[key] == expected[key], key
 
 
+def definition(postgres, schema):
+    # PostgreSQL 18 repeats the NOT NULL that a key column inherits, unless the table was loaded from an earlier dump.
+    lines = dump(postgres, schema, "--schema-only").splitlines()
+    return [line for line in lines if not line.startswith("    NOT NULL ")]
+
+
 @pytest.mark.parametrize("recording", SCHEMAS, indirect=True)
 def test_upgraded_schema_equals_new_schema(upgraded_url, postgres, postgres_schema):
     with postgres.schema() as new:
         migrate(postgres.url(schema=new))
-        upgraded, created = (dump(postgres, name, "--schema-only").splitlines() for name in (postgres_schema, new))
+        upgraded, created = (definition(postgres, name) for name in (postgres_schema, new))
     assert upgraded == created, (
         "a recorded migration was edited; add a new one or, if it is unreleased, run "
         "python -m tests.compat.stored_postgres"
