@@ -64,7 +64,9 @@ class Machine:
         self._id_bits: list[int] = []
         self._engine = engines.open(config)
         self._is_postgres = self._engine.capabilities.networked and not self._engine.capabilities.remote
-        self._memory = MemoryEngine(config, id_bits=lambda _: self._id_bits.pop(0) if self._id_bits else 0)
+        # The engine must not refer to `self`. Its records would complete a cycle that the collector cannot see.
+        id_bits = self._id_bits
+        self._memory = MemoryEngine(config, id_bits=lambda _: id_bits.pop(0) if id_bits else 0)
         self.attach_queues()
         if all_features:
             self.queue.keep_changes()
@@ -88,7 +90,7 @@ class Machine:
         actual = _invoke(self.queue, operation, args, kwargs)
         # The reference reuses the random bits of the new job ids, so that records can be compared byte for byte.
         new_ids = {job.created_at: job.job_id for job in _records(actual) if job.job_id not in self.jobs}
-        self._id_bits = [job_id.int & RANDOM_ID_MASK for _, job_id in sorted(new_ids.items())]
+        self._id_bits[:] = [job_id.int & RANDOM_ID_MASK for _, job_id in sorted(new_ids.items())]
         expected = _invoke(self.reference, operation, args, kwargs)
         if isinstance(expected, BacklogFull) and isinstance(actual, REPORTED_BEFORE_BACKLOG) and self._is_postgres:
             # PostgreSQL checks the backlog last. Without it, the reference must reject the call for the same reason.

@@ -5,7 +5,9 @@ TELHA_SEED reproduces a failure. TELHA_ORACLE_EXAMPLES scales the length of the 
 
 from __future__ import annotations
 
+import gc
 import os
+import weakref
 from contextlib import closing
 
 import pytest
@@ -44,6 +46,17 @@ def test_oracle_ignores_a_time_that_no_queue_has_read(engines):
         machine.call("enqueue", ACME, "a", delay_secs=1)
         machine.check_step(1, may_purge=False)
         assert machine.ready_ids(ACME, None) == machine.call("lease_many", ACME, n=1, worker_id="w") == []
+
+
+@pytest.mark.matrix
+def test_closed_machine_is_freed(engines):
+    with closing(Machine(engines, driver.CONFIG, all_features=False)) as machine:
+        machine.call("enqueue", ACME, "a")
+        machine.check_step(1, may_purge=False)
+    reference = weakref.ref(machine)
+    del machine
+    gc.collect()
+    assert reference() is None
 
 
 def test_every_rule_belongs_to_a_profile():
