@@ -15,8 +15,9 @@ from telha_queue.testing import START_US, ManualClock
 from tests.compat import stored_receipts
 from tests.compat.stored_budgets import check_budgets
 from tests.compat.stored_limits import check_limits
-from tests.compat.stored_postgres import WORKER, dump, load
+from tests.compat.stored_postgres import WORKER, load
 from tests.compat.stored_queue import ACME, CONFIG, LARGE, PAUSED, STORED, contents, lease
+from tests.postgres.schemas import definitions
 
 DIRECTORIES = ["format_1"]
 SCHEMAS = [f"postgres_{version + 1}" for version in range(latest_version())]
@@ -180,17 +181,11 @@ def test_snapshot_restores(recording, expected, clock):
         assert restored[key] == expected[key], key
 
 
-def definition(postgres, schema):
-    # PostgreSQL 18 repeats the NOT NULL that a key column inherits, unless the table was loaded from an earlier dump.
-    lines = dump(postgres, schema, "--schema-only").splitlines()
-    return [line for line in lines if not line.startswith("    NOT NULL ")]
-
-
 @pytest.mark.parametrize("recording", SCHEMAS, indirect=True)
 def test_upgraded_schema_equals_new_schema(upgraded_url, postgres, postgres_schema):
     with postgres.schema() as new:
         migrate(postgres.url(schema=new))
-        upgraded, created = (definition(postgres, name) for name in (postgres_schema, new))
+        upgraded, created = (definitions(postgres, name) for name in (postgres_schema, new))
     assert upgraded == created, (
         "a recorded migration was edited; add a new one or, if it is unreleased, run "
         "python -m tests.compat.stored_postgres"

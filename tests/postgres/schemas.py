@@ -23,10 +23,10 @@ def assert_fully_upgraded(server, schema):
     """Compare with a new queue. pg_dump omits invalid indexes."""
     with server.schema() as new:
         server.execute(migration_sql(server.url(schema=new), after=0))
-        upgraded, created = (_definitions(server, name) for name in (schema, new))
+        upgraded, created = (definitions(server, name) for name in (schema, new))
     assert upgraded == created, "\n".join(unified_diff(upgraded, created, "upgraded", "created", lineterm=""))
 
 
-def _definitions(server, schema):
+def definitions(server, schema):
     # PostgreSQL 18 repeats the inherited NOT NULL of a key column, unless the table was restored from an older dump.
     return [line for line in dump(server, schema, "--schema-only").splitlines() if not line.startswith("    NOT NULL ")]
