@@ -102,7 +102,7 @@ class Machine:
         else:
             assert _comparable(actual) == _comparable(expected), f"{name} returned {actual!r}, expected {expected!r}"
             assert not self._id_bits, f"{name} created fewer jobs in the reference"
-        # Not `now_us`, because a call with nothing to do does not read the clock.
+        # A call with nothing to do does not read the clock. `now_us` would, and so would advance `latest_us`.
         if name in LEASE_CALLS:
             self.limits.record_starts(_records(actual), self.clock.latest_us)
         elif name == "finish_many" and not isinstance(actual, JobError):
