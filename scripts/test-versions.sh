@@ -7,6 +7,11 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/common.sh
 
+# Installs the lowest version of pydantic that the extra $1 allows.
+install_lowest_pydantic() {
+    pip install -qq --no-warn-conflicts "$(python scripts/lowest_versions.py "$1" | grep '^pydantic==')"
+}
+
 command -v micromamba >/dev/null || { echo "telha-queue: micromamba not found; install it first" >&2; exit 1; }
 work=$PWD/build/versions
 export TELHA_ROCKSDB=system TELHA_ROCKSDB_PREFIX=$work/rocksdb
@@ -45,8 +50,10 @@ if (($#)); then
 else
     python -m pytest --numprocesses=2 --dist=worksteal
 
-    # On its own, the extra "server" allows an older pydantic than "typed" and "mcp" do.
+    # On their own, these extras allow an older pydantic than all extras together do.
+    install_lowest_pydantic typed
+    python -m pytest tests/worker/test_typed*.py
     pip uninstall -qq --yes mcp mcp-types
-    pip install -qq --no-warn-conflicts "$(python scripts/lowest_versions.py server | grep '^pydantic==')"
+    install_lowest_pydantic server
     python -m pytest tests/server/test_http{,_enqueue,_bulk,_search}.py
 fi
