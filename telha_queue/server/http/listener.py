@@ -9,6 +9,7 @@ import ssl
 import sys
 import threading
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from typing import Any
 
 import h11
@@ -19,7 +20,7 @@ from telha_queue._internal.unix_socket import BACKLOG, SocketFile
 from telha_queue.errors import ConfigError
 from telha_queue.server.address import Address
 from telha_queue.server.http.app import make_app
-from telha_queue.server.http.request_guard import RequestGuard
+from telha_queue.server.http.request_guard import REST_OF_BODY, RequestGuard
 from telha_queue.server.session import SessionFactory
 from telha_queue.server.settings import ServerSettings
 from telha_queue.server.sockets import listen
@@ -165,7 +166,16 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
         def connection_lost(self, exc: Exception | None) -> None:
             self._stop_header_timer()
             self._stop_read_timer()
+            if self.cycle is not None and not self.cycle.more_body:
+                self.cycle.scope["state"][REST_OF_BODY] = self.cycle.body
             super().connection_lost(exc)
+
+        def send_400_response(self, msg: str) -> None:
+            if self.cycle is not None:
+                self.cycle.disconnected = True  # Otherwise the application's own response would raise an error.
+            with suppress(h11.LocalProtocolError):  # A response has already begun, or the method is HEAD.
+                super().send_400_response(msg)
+            self.transport.close()
 
         def data_received(self, data: bytes) -> None:
             super().data_received(data)

@@ -29,6 +29,8 @@ MAX_UNAUTHENTICATED_BYTES = 16 * 1024
 """Body limit for unauthenticated requests; enough for the sign-in form."""
 MAX_FIELDS = MAX_FILTER_KINDS + 256
 """Fields in a query string or a form. The longest valid one lists `MAX_FILTER_KINDS` kinds."""
+REST_OF_BODY = "rest_of_body"
+"""Key in the state of a whole request whose client has left. It holds the unread bytes, which uvicorn withholds."""
 _HTTP2_PREFACE_METHOD = "PRI"
 """The HTTP/2 connection preface parses as an HTTP/1 request with this method."""
 _LOCAL_NAMES = ("localhost", "127.0.0.1", "::1")
@@ -68,7 +70,7 @@ class RequestGuard:
                 scope, receive, send
             )
             return
-        request, upload = Request(scope), _Upload(receive)
+        request, upload = Request(scope), _Upload(scope, receive)
         try:
             if self._checks_host and scope["path"] not in PROBES:
                 self._check_host_and_origin(request)
@@ -105,7 +107,7 @@ class RequestGuard:
         return self._is_proxied and _host_name(request) not in _LOCAL_NAMES
 
     async def _read_body(self, request: Request, upload: _Upload) -> bytes:
-        """Read the whole body. Raises PayloadTooLarge (before reading, if possible), or InvalidArgument on timeout."""
+        """Read the body. Raises PayloadTooLarge (before reading, if possible), or InvalidArgument if incomplete."""
         length = request.headers.get("content-length", "0")
         if length == "0" and "transfer-encoding" not in request.headers:
             return b""
@@ -129,7 +131,7 @@ class RequestGuard:
         response = job_error_response(error)
         await send({"type": "http.response.start", "status": response.status_code, "headers": response.raw_headers})
         await send({"type": "http.response.body", "body": response.body, "more_body": True})
-        with suppress(TimeoutError):
+        with suppress(TimeoutError, InvalidArgument):
             async with asyncio.timeout(self._discard_secs):
                 while upload.has_more:
                     await upload.read()
@@ -152,14 +154,20 @@ def check_field_count(label: str, encoded: bytes) -> None:
 class _Upload:
     """A request body, read in chunks."""
 
-    def __init__(self, receive: Receive) -> None:
+    def __init__(self, scope: Scope, receive: Receive) -> None:
+        self._scope = scope
         self._receive = receive
         self.has_more = True
 
     async def read(self) -> bytes:
+        """Return the next chunk. Raises InvalidArgument if the connection has ended before the body."""
         message = await self._receive()
         self.has_more = message.get("more_body", False)
-        return bytes(message.get("body", b""))
+        if message["type"] == "http.request":
+            return bytes(message.get("body", b""))
+        if (rest := self._scope.get("state", {}).get(REST_OF_BODY)) is None:
+            raise InvalidArgument("the connection ended before the request body was complete")
+        return bytes(rest)
 
 
 def replay_body(body: bytes, receive: Receive) -> Receive:
