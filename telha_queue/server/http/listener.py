@@ -9,7 +9,6 @@ import ssl
 import sys
 import threading
 from collections.abc import Callable, Iterable
-from contextlib import suppress
 from typing import Any
 
 import h11
@@ -173,11 +172,14 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
         def send_400_response(self, msg: str) -> None:
             if self.cycle is not None:
                 self.cycle.disconnected = True  # Otherwise the application's own response would raise an error.
-            with suppress(h11.LocalProtocolError):  # A response has already begun, or the method is HEAD.
+            try:
                 super().send_400_response(msg)
-            self.transport.close()
+            except h11.LocalProtocolError:  # A response has already begun, or the method is HEAD.
+                self.transport.abort()  # With TLS, closing would wait for the client.
 
         def data_received(self, data: bytes) -> None:
+            if self.conn.their_state is h11.MUST_CLOSE:
+                return  # The last request is whole and will run, so stray bytes must not turn its response into a 400.
             super().data_received(data)
             if self.cycle is not None and not self.cycle.response_complete:
                 self._stop_header_timer()  # The headers are complete.

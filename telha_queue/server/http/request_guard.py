@@ -160,7 +160,7 @@ class _Upload:
         self.has_more = True
 
     async def read(self) -> bytes:
-        """Return the next chunk. Raises InvalidArgument if the connection has ended before the body."""
+        """Return the next chunk. Raises InvalidArgument if the connection ended before the body was complete."""
         message = await self._receive()
         self.has_more = message.get("more_body", False)
         if message["type"] == "http.request":
