@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 
 import httpx2
 import pytest
+import trustme
 
 from telha_queue import Queue
 from telha_queue.scope import Scope
@@ -42,6 +43,19 @@ def jobs(directory: Path, clock: ManualClock) -> Iterator[Queue]:
 @pytest.fixture
 def tokens(jobs: Queue, directory: Path) -> Tokens:
     return Tokens(directory)
+
+
+@pytest.fixture(scope="module")
+def ca() -> trustme.CA:
+    return trustme.CA()
+
+
+@pytest.fixture
+def certificate(ca: trustme.CA, tmp_path: Path) -> str:
+    """Path of a PEM file with a localhost certificate and its private key."""
+    path = tmp_path / "server.pem"
+    ca.issue_cert("localhost", "127.0.0.1").private_key_and_cert_chain_pem.write_to_path(str(path))
+    return str(path)
 
 
 @pytest.fixture

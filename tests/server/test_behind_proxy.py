@@ -12,7 +12,6 @@ from textwrap import dedent
 
 import httpx2
 import pytest
-import trustme
 
 from telha_queue import Queue, connect, restore
 from telha_queue.errors import ConfigError
@@ -40,11 +39,6 @@ http {{
     }}
 }}
 """
-
-
-@pytest.fixture(scope="module")
-def ca():
-    return trustme.CA()
 
 
 @pytest.fixture

@@ -3,6 +3,7 @@
 import asyncio
 import logging
 import socket
+import ssl
 import threading
 
 import pytest
@@ -15,14 +16,39 @@ from tests.server.conftest import ACME, TIMEOUT_SECS, read_to_eof
 ITEMS = "/v1/work-items"
 CHUNKED = "Transfer-Encoding: chunked"
 BAD_CHUNK = b"not a size\r\n"
+MAIL_JOB = b'{"scope": "acme", "kind": "mail"}'
+
+
+@pytest.fixture
+def dial_tls(dial, ca):
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    ca.configure_trust(context)
+    return lambda server: context.wrap_socket(dial(server), server_hostname="localhost")
+
+
+@pytest.fixture
+def may_authenticate(monkeypatch):
+    """An event for which the authentication of each request waits."""
+    event, authenticate = threading.Event(), Authenticator.session_async
+
+    async def authenticate_late(*args):
+        await asyncio.to_thread(event.wait, TIMEOUT_SECS)
+        return await authenticate(*args)
+
+    monkeypatch.setattr(Authenticator, "session_async", authenticate_late)
+    return event
 
 
 def head(request, framing, host="localhost"):
     return f"{request} HTTP/1.1\r\nHost: {host}\r\nContent-Type: application/json\r\n{framing}\r\n\r\n".encode()
 
 
+def uvicorn_state(server):
+    return server.listeners[-1]._server.server_state
+
+
 def wait_for_requests(server):
-    wait_until(lambda: not server.listeners[-1]._server.server_state.tasks)
+    wait_until(lambda: not uvicorn_state(server).tasks)
 
 
 def logged_errors(caplog):
@@ -60,19 +86,40 @@ def test_incomplete_request_does_not_run(jobs, serve, dial, framing, body):
     assert jobs.get(ACME, job.job_id).state == JobState.PENDING
 
 
-def test_whole_request_runs_if_its_client_leaves_during_authentication(jobs, serve, dial, monkeypatch):
-    has_left, authenticate = threading.Event(), Authenticator.session_async
-
-    async def authenticate_late(*args):
-        await asyncio.to_thread(has_left.wait, TIMEOUT_SECS)
-        return await authenticate(*args)
-
-    monkeypatch.setattr(Authenticator, "session_async", authenticate_late)
-    body = b'{"scope": "acme", "kind": "mail"}'
+def test_whole_request_runs_if_its_client_leaves_during_authentication(jobs, serve, dial, may_authenticate):
     connection = dial(server := serve())
-    connection.sendall(head(f"POST {ITEMS}", f"Content-Length: {len(body)}") + body)
+    connection.sendall(head(f"POST {ITEMS}", f"Content-Length: {len(MAIL_JOB)}") + MAIL_JOB)
     connection.shutdown(socket.SHUT_WR)
     assert read_to_eof(connection) == b""
-    has_left.set()
+    may_authenticate.set()
     wait_for_requests(server)
     assert [job.kind for job in jobs.list()] == ["mail"]
+
+
+def test_line_end_after_the_last_request_is_ignored(jobs, serve, dial, may_authenticate):
+    connection = dial(server := serve())
+    connection.sendall(head(f"POST {ITEMS}", f"Content-Length: {len(MAIL_JOB)}\r\nConnection: close") + MAIL_JOB)
+    wait_until(lambda: uvicorn_state(server).tasks)
+    connection.sendall(b"\r\n")
+    may_authenticate.set()
+    assert read_to_eof(connection).startswith(b"HTTP/1.1 201 ")
+    assert [job.kind for job in jobs.list()] == ["mail"]
+
+
+def test_shutdown_while_a_tls_client_stays_after_a_bad_chunk(serve, dial_tls, certificate, caplog):
+    with dial_tls(server := serve(tls_cert=certificate)) as connection:
+        connection.sendall(head(f"POST {ITEMS}", CHUNKED, "other.example"))
+        assert b" 403 " in connection.recv(65536)
+        connection.sendall(BAD_CHUNK)
+        read_to_eof(connection)
+        server.listeners[-1].close(TIMEOUT_SECS)
+        assert not uvicorn_state(server).connections
+    assert logged_errors(caplog) == []
+
+
+def test_header_timeout_ends_a_tls_client_that_stays_after_a_400(serve, dial_tls, certificate, monkeypatch):
+    monkeypatch.setattr(asyncio.constants, "SSL_SHUTDOWN_TIMEOUT", 3600)  # It would also end the connection.
+    with dial_tls(server := serve(tls_cert=certificate, header_secs=2)) as connection:
+        connection.sendall(b"not a request\r\n\r\n")
+        assert read_to_eof(connection).startswith(b"HTTP/1.1 400 ")
+        wait_until(lambda: not uvicorn_state(server).connections)

@@ -28,19 +28,6 @@ from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.server.conftest import Dial, HttpClientFactory, Serve
 
 
-@pytest.fixture(scope="module")
-def ca() -> trustme.CA:
-    return trustme.CA()
-
-
-@pytest.fixture
-def certificate(ca: trustme.CA, tmp_path: Path) -> str:
-    """Path of a PEM file with a localhost certificate and its private key."""
-    path = tmp_path / "server.pem"
-    ca.issue_cert("localhost", "127.0.0.1").private_key_and_cert_chain_pem.write_to_path(str(path))
-    return str(path)
-
-
 @pytest.mark.parametrize(
     ("text", "exposure"),
     [
