@@ -9,6 +9,7 @@ import ssl
 import sys
 import threading
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from typing import Any
 
 import h11
@@ -27,6 +28,7 @@ from telha_queue.server.sockets import listen
 MAX_HEADER_BYTES = 64 * 1024
 MAX_HEADER_LINES = 256
 _STREAM_GRACE_SECS = 0.5
+_CLOSE_POLL_SECS = 0.1
 _END_OF_HEADERS = re.compile(rb"\n\r?\n")
 
 _CANCEL_SECS = 2
@@ -153,10 +155,13 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
     class BoundedProtocol(H11Protocol):
         _header_timer: asyncio.TimerHandle | None = None
         _read_timer: asyncio.TimerHandle | None = None
+        _beneath_tls: asyncio.Transport | None = None
 
         def connection_made(self, transport: Any) -> None:
             self.conn = _BoundedConnection(h11.SERVER, MAX_HEADER_BYTES)
             super().connection_made(transport)
+            with suppress(AttributeError):  # Only a TLS transport wraps another. asyncio has no public name for it.
+                self._beneath_tls = transport._ssl_protocol._transport
             if len(self.connections) > max_connections:
                 transport.abort()
             else:
@@ -165,7 +170,7 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
         def connection_lost(self, exc: Exception | None) -> None:
             self._stop_header_timer()
             self._stop_read_timer()
-            if self.cycle is not None and not self.cycle.more_body:
+            if self.cycle is not None and not self.cycle.more_body:  # The request is whole, so it still runs.
                 self.cycle.scope["state"][REST_OF_BODY] = self.cycle.body
             super().connection_lost(exc)
 
@@ -176,10 +181,12 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
                 super().send_400_response(msg)
             except h11.LocalProtocolError:  # A response has already begun, or the method is HEAD.
                 self.transport.abort()  # With TLS, closing would wait for the client.
+            else:
+                self._skip_tls_close_wait()
 
         def data_received(self, data: bytes) -> None:
             if self.conn.their_state is h11.MUST_CLOSE:
-                return  # The last request is whole and will run, so stray bytes must not turn its response into a 400.
+                return  # The connection's final request will run, so stray bytes must not cause a 400.
             super().data_received(data)
             if self.cycle is not None and not self.cycle.response_complete:
                 self._stop_header_timer()  # The headers are complete.
@@ -198,6 +205,19 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
             super().shutdown()
             if self.cycle is not None and self.cycle.scope["state"].get("is_stream"):  # its client may not be reading
                 self.loop.call_later(_STREAM_GRACE_SECS, self._abort_if_open)
+            self._skip_tls_close_wait()
+
+        def _skip_tls_close_wait(self) -> None:
+            """Disconnect as soon as a TLS connection has been closed and its output sent.
+
+            asyncio would wait 30 s for the client to confirm, which an idle client in a connection pool never does.
+            """
+            if self._beneath_tls is None or self._beneath_tls.is_closing():
+                return
+            if self.transport.is_closing() and not self._beneath_tls.get_write_buffer_size():
+                self._beneath_tls.close()
+            else:
+                self.loop.call_later(_CLOSE_POLL_SECS, self._skip_tls_close_wait)
 
         def _abort_if_open(self) -> None:
             if self in self.connections:

@@ -16,7 +16,7 @@ from starlette.requests import Request
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from telha_queue.config import MAX_FILTER_KINDS
-from telha_queue.errors import InvalidArgument, JobError, PayloadTooLarge, PermissionDenied, Unauthenticated
+from telha_queue.errors import InvalidArgument, JobError, PayloadTooLarge, PermissionDenied, TooBusy, Unauthenticated
 from telha_queue.server.address import Address, Exposure
 from telha_queue.server.http.auth import Authenticator
 from telha_queue.server.http.errors import error_response, job_error_response
@@ -107,7 +107,7 @@ class RequestGuard:
         return self._is_proxied and _host_name(request) not in _LOCAL_NAMES
 
     async def _read_body(self, request: Request, upload: _Upload) -> bytes:
-        """Read the body. Raises PayloadTooLarge (before reading, if possible), or InvalidArgument if incomplete."""
+        """Read the whole body or raise a JobError. PayloadTooLarge is raised before reading, if possible."""
         length = request.headers.get("content-length", "0")
         if length == "0" and "transfer-encoding" not in request.headers:
             return b""
@@ -121,6 +121,8 @@ class RequestGuard:
                     size_bytes = max(size_bytes, len(body))
         except TimeoutError:
             raise InvalidArgument(f"the request body was not received within {self._body_secs:g} s") from None
+        except asyncio.CancelledError:  # uvicorn ends the grace period this way, and would then respond with a 500.
+            raise TooBusy("the server stopped before the request body was complete") from None
         if size_bytes > limit_bytes:
             setting = "the server's max_message_bytes" if limit_bytes == self._max_bytes else None
             raise PayloadTooLarge("the request", size_bytes=size_bytes, limit_bytes=limit_bytes, setting=setting)
@@ -131,7 +133,7 @@ class RequestGuard:
         response = job_error_response(error)
         await send({"type": "http.response.start", "status": response.status_code, "headers": response.raw_headers})
         await send({"type": "http.response.body", "body": response.body, "more_body": True})
-        with suppress(TimeoutError, InvalidArgument):
+        with suppress(TimeoutError, InvalidArgument, asyncio.CancelledError):
             async with asyncio.timeout(self._discard_secs):
                 while upload.has_more:
                     await upload.read()

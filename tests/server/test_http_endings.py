@@ -1,10 +1,12 @@
-"""An HTTP request runs only if its body arrived whole, and a malformed body puts no error in the server's log."""
+"""How an HTTP connection ends: after an incomplete or malformed request, and at shutdown."""
 
 import asyncio
 import logging
 import socket
 import ssl
 import threading
+from base64 import b64encode
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -20,7 +22,9 @@ MAIL_JOB = b'{"scope": "acme", "kind": "mail"}'
 
 
 @pytest.fixture
-def dial_tls(dial, ca):
+def dial_tls(dial, ca, monkeypatch):
+    """Like `dial`, with TLS. The client never confirms a close, and asyncio's wait for that outlasts the test."""
+    monkeypatch.setattr(asyncio.constants, "SSL_SHUTDOWN_TIMEOUT", 3600)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     ca.configure_trust(context)
     return lambda server: context.wrap_socket(dial(server), server_hostname="localhost")
@@ -117,9 +121,44 @@ def test_shutdown_while_a_tls_client_stays_after_a_bad_chunk(serve, dial_tls, ce
     assert logged_errors(caplog) == []
 
 
-def test_header_timeout_ends_a_tls_client_that_stays_after_a_400(serve, dial_tls, certificate, monkeypatch):
-    monkeypatch.setattr(asyncio.constants, "SSL_SHUTDOWN_TIMEOUT", 3600)  # It would also end the connection.
-    with dial_tls(server := serve(tls_cert=certificate, header_secs=2)) as connection:
-        connection.sendall(b"not a request\r\n\r\n")
+@pytest.mark.parametrize("data", [b"not a request\r\n\r\n", head(f"POST {ITEMS}", CHUNKED) + BAD_CHUNK])
+def test_400_disconnects_a_tls_client(serve, dial_tls, certificate, data):
+    with dial_tls(server := serve(tls_cert=certificate, header_secs=3600)) as connection:
+        connection.sendall(data)
         assert read_to_eof(connection).startswith(b"HTTP/1.1 400 ")
         wait_until(lambda: not uvicorn_state(server).connections)
+
+
+def test_shutdown_disconnects_an_idle_tls_client(serve, dial_tls, certificate, caplog):
+    with dial_tls(server := serve(tls_cert=certificate)) as connection:
+        connection.sendall(head("GET /healthz", "Content-Length: 0"))
+        assert b" 200 " in connection.recv(65536)
+        server.listeners[-1].close(TIMEOUT_SECS)
+        assert not uvicorn_state(server).connections
+    assert logged_errors(caplog) == []
+
+
+def test_shutdown_sends_a_slow_tls_client_its_whole_response(jobs, serve, dial_tls, certificate, caplog):
+    payload = b"x" * 900_000
+    job = jobs.enqueue(ACME, "large", payload)
+    with dial_tls(server := serve(tls_cert=certificate)) as connection, ThreadPoolExecutor() as pool:
+        wait_until(lambda: uvicorn_state(server).connections)
+        (protocol,) = uvicorn_state(server).connections
+        protocol.transport.get_extra_info("socket").setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 65536)
+        connection.sendall(head(f"GET {ITEMS}/{job.job_id}", "Content-Length: 0"))
+        wait_until(protocol._beneath_tls.get_write_buffer_size)
+        closed = pool.submit(server.listeners[-1].close, TIMEOUT_SECS)
+        wait_until(protocol.transport.is_closing)
+        assert b64encode(payload) in read_to_eof(connection)
+        closed.result()
+    assert logged_errors(caplog) == []
+
+
+@pytest.mark.parametrize(("length", "status"), [(100, b"503"), (2000, b"413")])
+def test_upload_that_outlasts_the_grace_period(serve, dial, caplog, length, status):
+    connection = dial(server := serve(max_message_bytes=1000))
+    connection.sendall(head(f"POST {ITEMS}", f"Content-Length: {length}") + MAIL_JOB)
+    wait_until(lambda: uvicorn_state(server).tasks)
+    server.listeners[-1].close(0.1)
+    assert read_to_eof(connection).startswith(b"HTTP/1.1 " + status)
+    assert not any(record.exc_info for record in caplog.records)
