@@ -117,6 +117,17 @@ def fsync(fd: int) -> None:
     os.fsync(fd)
 
 
+def unacknowledged_bytes(sock: socket.socket) -> int | None:
+    """Return how much output the peer of a TCP socket has yet to acknowledge, or None if the system does not tell."""
+    if sys.platform == "linux":
+        import fcntl
+        import termios
+
+        with suppress(OSError):
+            return int.from_bytes(fcntl.ioctl(sock, termios.TIOCOUTQ, bytes(4)), sys.byteorder)
+    return None
+
+
 # The rest serves queue directories, which Windows lacks. The macOS numbers and layouts are from its <sys/fcntl.h>,
 # <sys/un.h> and <sys/ucred.h>, because Python does not define them all.
 

@@ -4,6 +4,7 @@ import asyncio
 import logging
 import socket
 import ssl
+import sys
 import threading
 from base64 import b64encode
 from concurrent.futures import ThreadPoolExecutor
@@ -24,6 +25,8 @@ MAIL_JOB = b'{"scope": "acme", "kind": "mail"}'
 @pytest.fixture
 def dial_tls(dial, ca, monkeypatch):
     """Like `dial`, with TLS. The client never confirms a close, and asyncio's wait for that outlasts the test."""
+    if sys.platform != "linux":
+        pytest.skip("on other systems, the server waits for the confirmation")
     monkeypatch.setattr(asyncio.constants, "SSL_SHUTDOWN_TIMEOUT", 3600)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     ca.configure_trust(context)
@@ -123,7 +126,7 @@ def test_shutdown_while_a_tls_client_stays_after_a_bad_chunk(serve, dial_tls, ce
 
 @pytest.mark.parametrize("data", [b"not a request\r\n\r\n", head(f"POST {ITEMS}", CHUNKED) + BAD_CHUNK])
 def test_400_disconnects_a_tls_client(serve, dial_tls, certificate, data):
-    with dial_tls(server := serve(tls_cert=certificate, header_secs=3600)) as connection:
+    with dial_tls(server := serve(tls_cert=certificate, header_secs=2)) as connection:
         connection.sendall(data)
         assert read_to_eof(connection).startswith(b"HTTP/1.1 400 ")
         wait_until(lambda: not uvicorn_state(server).connections)
@@ -138,17 +141,29 @@ def test_shutdown_disconnects_an_idle_tls_client(serve, dial_tls, certificate, c
     assert logged_errors(caplog) == []
 
 
+def test_shutdown_answers_a_tls_request_in_flight(serve, dial_tls, certificate, may_authenticate, caplog):
+    with dial_tls(server := serve(tls_cert=certificate)) as connection, ThreadPoolExecutor() as pool:
+        connection.sendall(head(f"POST {ITEMS}", f"Content-Length: {len(MAIL_JOB)}") + MAIL_JOB)
+        wait_until(lambda: uvicorn_state(server).tasks)
+        (protocol,) = uvicorn_state(server).connections
+        closed = pool.submit(server.listeners[-1].close, TIMEOUT_SECS)
+        wait_until(lambda: not protocol.cycle.keep_alive)
+        may_authenticate.set()
+        assert read_to_eof(connection).startswith(b"HTTP/1.1 503 ")
+        closed.result()
+    assert logged_errors(caplog) == []
+
+
 def test_shutdown_sends_a_slow_tls_client_its_whole_response(jobs, serve, dial_tls, certificate, caplog):
-    payload = b"x" * 900_000
+    payload = bytes(900_000)  # more than the client's socket can buffer
     job = jobs.enqueue(ACME, "large", payload)
     with dial_tls(server := serve(tls_cert=certificate)) as connection, ThreadPoolExecutor() as pool:
-        wait_until(lambda: uvicorn_state(server).connections)
-        (protocol,) = uvicorn_state(server).connections
-        protocol.transport.get_extra_info("socket").setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 65536)
         connection.sendall(head(f"GET {ITEMS}/{job.job_id}", "Content-Length: 0"))
-        wait_until(protocol._beneath_tls.get_write_buffer_size)
+        wait_until(lambda: uvicorn_state(server).total_requests)
+        (protocol,) = uvicorn_state(server).connections
         closed = pool.submit(server.listeners[-1].close, TIMEOUT_SECS)
         wait_until(protocol.transport.is_closing)
+        connection.sendall(head("GET /healthz", "Content-Length: 0"))  # A closed socket would answer with a reset.
         assert b64encode(payload) in read_to_eof(connection)
         closed.result()
     assert logged_errors(caplog) == []
@@ -157,8 +172,8 @@ def test_shutdown_sends_a_slow_tls_client_its_whole_response(jobs, serve, dial_t
 @pytest.mark.parametrize(("length", "status"), [(100, b"503"), (2000, b"413")])
 def test_upload_that_outlasts_the_grace_period(serve, dial, caplog, length, status):
     connection = dial(server := serve(max_message_bytes=1000))
-    connection.sendall(head(f"POST {ITEMS}", f"Content-Length: {length}") + MAIL_JOB)
-    wait_until(lambda: uvicorn_state(server).tasks)
+    connection.sendall(head(f"POST {ITEMS}", f"Content-Length: {length}\r\nExpect: 100-continue"))
+    connection.recv(1, socket.MSG_PEEK)  # The server has authenticated the request.
     server.listeners[-1].close(0.1)
-    assert read_to_eof(connection).startswith(b"HTTP/1.1 " + status)
+    assert b"HTTP/1.1 " + status in read_to_eof(connection)
     assert not any(record.exc_info for record in caplog.records)

@@ -16,6 +16,7 @@ import h11
 import uvicorn
 from uvicorn.protocols.http.h11_impl import H11Protocol
 
+from telha_queue._internal.platform import unacknowledged_bytes
 from telha_queue._internal.unix_socket import BACKLOG, SocketFile
 from telha_queue.errors import ConfigError
 from telha_queue.server.address import Address
@@ -134,6 +135,11 @@ def _ssl_context_factory(settings: ServerSettings) -> Callable[..., ssl.SSLConte
     return lambda *_: context
 
 
+def _is_delivered(transport: asyncio.Transport) -> bool:
+    """Whether the peer is known to have all output. After a close, input would make the kernel discard the rest."""
+    return transport.get_write_buffer_size() == 0 and unacknowledged_bytes(transport.get_extra_info("socket")) == 0
+
+
 class _BoundedConnection(h11.Connection):
     """Checks the request headers before parsing them. h11 limits their size only while they are incomplete."""
 
@@ -182,7 +188,7 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
             except h11.LocalProtocolError:  # A response has already begun, or the method is HEAD.
                 self.transport.abort()  # With TLS, closing would wait for the client.
             else:
-                self._skip_tls_close_wait()
+                self.loop.call_later(header_secs, self._skip_tls_close_wait)  # The client may still be sending.
 
         def data_received(self, data: bytes) -> None:
             if self.conn.their_state is h11.MUST_CLOSE:
@@ -208,13 +214,13 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
             self._skip_tls_close_wait()
 
         def _skip_tls_close_wait(self) -> None:
-            """Disconnect as soon as a TLS connection has been closed and its output sent.
+            """Disconnect as soon as a TLS connection has been closed and its output delivered.
 
             asyncio would wait 30 s for the client to confirm, which an idle client in a connection pool never does.
             """
             if self._beneath_tls is None or self._beneath_tls.is_closing():
                 return
-            if self.transport.is_closing() and not self._beneath_tls.get_write_buffer_size():
+            if self.transport.is_closing() and _is_delivered(self._beneath_tls):
                 self._beneath_tls.close()
             else:
                 self.loop.call_later(_CLOSE_POLL_SECS, self._skip_tls_close_wait)

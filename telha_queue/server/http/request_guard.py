@@ -133,7 +133,7 @@ class RequestGuard:
         response = job_error_response(error)
         await send({"type": "http.response.start", "status": response.status_code, "headers": response.raw_headers})
         await send({"type": "http.response.body", "body": response.body, "more_body": True})
-        with suppress(TimeoutError, InvalidArgument, asyncio.CancelledError):
+        with suppress(TimeoutError, InvalidArgument, asyncio.CancelledError):  # Cancelled by a shutdown.
             async with asyncio.timeout(self._discard_secs):
                 while upload.has_more:
                     await upload.read()
