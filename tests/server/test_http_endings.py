@@ -1,11 +1,13 @@
 """How an HTTP connection ends: after an incomplete or malformed request, and at shutdown."""
 
 import asyncio
+import gc
 import logging
 import socket
 import ssl
 import sys
 import threading
+import weakref
 from base64 import b64encode
 from concurrent.futures import ThreadPoolExecutor
 
@@ -111,6 +113,20 @@ def test_line_end_after_the_last_request_is_ignored(jobs, serve, dial, may_authe
     may_authenticate.set()
     assert read_to_eof(connection).startswith(b"HTTP/1.1 201 ")
     assert [job.kind for job in jobs.list()] == ["mail"]
+
+
+def test_connection_is_freed_after_a_400(serve, dial):
+    connection = dial(server := serve(header_secs=3600))
+    wait_until(lambda: uvicorn_state(server).connections)
+    protocols = weakref.WeakSet(uvicorn_state(server).connections)
+    connection.sendall(b"not a request\r\n\r\n")
+    assert read_to_eof(connection).startswith(b"HTTP/1.1 400 ")
+
+    def is_freed():
+        gc.collect()
+        return not protocols
+
+    wait_until(is_freed)
 
 
 def test_shutdown_while_a_tls_client_stays_after_a_bad_chunk(serve, dial_tls, certificate, caplog):

@@ -161,6 +161,7 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
     class BoundedProtocol(H11Protocol):
         _header_timer: asyncio.TimerHandle | None = None
         _read_timer: asyncio.TimerHandle | None = None
+        _close_timer: asyncio.TimerHandle | None = None
         _beneath_tls: asyncio.Transport | None = None
 
         def connection_made(self, transport: Any) -> None:
@@ -176,6 +177,8 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
         def connection_lost(self, exc: Exception | None) -> None:
             self._stop_header_timer()
             self._stop_read_timer()
+            if self._close_timer is not None:
+                self._close_timer.cancel()  # It would keep the connection's buffers in memory.
             if self.cycle is not None and not self.cycle.more_body:  # The request is whole, so it still runs.
                 self.cycle.scope["state"][REST_OF_BODY] = self.cycle.body
             super().connection_lost(exc)
@@ -188,7 +191,8 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
             except h11.LocalProtocolError:  # A response has already begun, or the method is HEAD.
                 self.transport.abort()  # With TLS, closing would wait for the client.
             else:
-                self.loop.call_later(header_secs, self._skip_tls_close_wait)  # The client may still be sending.
+                # Not at once, because the client may send its body before it reads the response.
+                self._close_timer = self.loop.call_later(header_secs, self._skip_tls_close_wait)
 
         def data_received(self, data: bytes) -> None:
             if self.conn.their_state is h11.MUST_CLOSE:
@@ -214,7 +218,7 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
             self._skip_tls_close_wait()
 
         def _skip_tls_close_wait(self) -> None:
-            """Disconnect as soon as a TLS connection has been closed and its output delivered.
+            """Disconnect as soon as a TLS connection has been closed and its output delivered. Works only on Linux.
 
             asyncio would wait 30 s for the client to confirm, which an idle client in a connection pool never does.
             """
