@@ -318,6 +318,10 @@ struct Limits {
     limit->replace(rule);
   }
 
+  bool has_running_limit(const JobTraits& job) const noexcept {
+    return std::ranges::any_of(all, [&](const Limit& limit) { return limit.running >= 0 && limit.governs(job); });
+  }
+
   // Whether `test(retried jobs)` holds for any ordered key of a job that has such jobs. The first is the key's holder.
   bool any_held_key(const JobTraits& job, auto test) noexcept {
     return std::ranges::any_of(all, [&](Limit& limit) {

@@ -194,13 +194,10 @@ class Scheduler {
 
   bool may_have_reserved_slots() const noexcept { return !has_settings || !reserved_.by_lease().empty(); }
 
-  // Counts a cancelled lease as running until its slot's time is over, if a `running` limit applies to it.
+  // Counts a cancelled lease as running until its slot's time is over, however the limits change.
   void reserve_slot(const std::string& lease, const ReservedSlots::Slot& slot) noexcept {
-    const JobTraits job = slot.traits();
-    const auto applies = [&](const Limit& limit) { return limit.running >= 0 && limit.governs(job); };
-    if (std::ranges::none_of(limits.all, applies)) return limits.obsolete_rows.push_back(lease);
     if (!reserved_.add(lease, slot)) return;
-    count_running(lane_of(job), 1);
+    count_running(lane_of(slot.traits()), 1);
     waiters_->wake_scope(nullptr);  // they may need to shorten their sleep
   }
 

@@ -112,7 +112,8 @@ inline void delete_ended_pauses(Store* store, rocksdb::WriteBatch* batch) noexce
   read(ReservedSlots::kPrefix, [&](std::string_view key, std::string_view value) {
     const std::string lease = std::string(ReservedSlots::kPrefix).append(key);
     ReservedSlots::Slot slot;
-    slot.decode(key, value) ? (void)slots.emplace(lease, slot) : limits.obsolete_rows.push_back(lease);
+    const bool is_live = slot.decode(key, value) && slot.until_us > store->advance_time(0);
+    is_live ? (void)slots.emplace(lease, slot) : limits.obsolete_rows.push_back(lease);
   });
   if (!status.ok()) return status;
   scheduler.limits = std::move(limits);
@@ -186,23 +187,28 @@ inline Status load_scheduler_at(Store* store, int64_t now_us) noexcept {
   }
 }
 
-// Stages the slot of a lease that the batch cancels. Does not require the mutex, so it cannot check the limits.
+// Stages the slot of a lease that the batch cancels, if a `running` limit applies to it. Takes the mutex itself.
 [[gnu::cold]] inline void put_reserved_slot(Store* store, rocksdb::WriteBatch* batch, const Row& row,
                                             const record::RecordView& job, int64_t until_us) noexcept {
   if (!store->scheduler.may_be_active()) return;
+  const JobTraits traits = JobTraits::of(row.key(), job);
+  const std::lock_guard lock(store->mutex);
+  if (load_limits(store).ok() && !store->scheduler.limits.has_running_limit(traits)) return;
   (void)batch->Put(store->database.family(ColumnFamily::kMeta),
                    ReservedSlots::lease_id(row.key(), row.job_id(), job.lease_generation, job.worker_id),
-                   ReservedSlots::Slot::of(JobTraits::of(row.key(), job), until_us).encode());
+                   ReservedSlots::Slot::of(traits, until_us).encode());
 }
 
-// Keeps the slot of the cancelled lease in `outcome->old_row`.
+// Keeps the slot of the cancelled lease in `outcome->old_row`, if a `running` limit applies to it.
 [[gnu::cold]] inline void reserve_slot(Store* store, const Outcome* outcome) noexcept {
   const Row& row = outcome->old_row;
   record::RecordView job;
   if (!load_limits(store).ok() || !store->scheduler.is_active()) return;
   if (!decode_job({row.key(), kKeyBytes}, view_of(row.value()), &job)) return;
+  const JobTraits traits = JobTraits::of(row.key(), job);
+  if (!store->scheduler.limits.has_running_limit(traits)) return;
   store->scheduler.reserve_slot(ReservedSlots::lease_id(row.key(), row.job_id(), job.lease_generation, job.worker_id),
-                                ReservedSlots::Slot::of(JobTraits::of(row.key(), job), outcome->due_us));
+                                ReservedSlots::Slot::of(traits, outcome->due_us));
 }
 
 // Frees a lease's slot, if it has one. That takes a write of its own, because the lease's outcome is rejected. Releases

@@ -150,3 +150,27 @@ def test_cancellation_right_after_a_restart_keeps_the_slot(queue, reopen):
     assert lease_all(queue) == []
     report(queue, lease)
     assert names(lease_all(queue)) == "b"
+
+
+@pytest.mark.parametrize("has_other_limit", [False, True])
+def test_slot_outlives_a_restart_without_its_limit(queue, cancelled, reopen, has_other_limit):
+    queue.remove_limit("crm")
+    if has_other_limit:
+        queue.set_limit("other", scope=GLOBEX, running=1)
+    queue = reopen(queue)
+    queue.set_limit("crm", by="group", running=1)
+    assert (lease_all(queue), running(queue)) == ([], [1])
+    report(queue, cancelled)
+    assert names(lease_all(queue)) == "b"
+
+
+@pytest.mark.parametrize("how", CANCEL)
+def test_unlimited_cancellation_reserves_nothing_after_a_restart(queue, reopen, how):
+    queue.set_limit("other", scope=GLOBEX, running=1, waiting=10)
+    add(queue, "a", unique=Unique("u"))
+    (lease,) = lease_all(queue)
+    CANCEL[how](queue, lease)
+    queue = reopen(queue)
+    queue.set_limit("crm", running=1)
+    add(queue, "b")
+    assert len(lease_all(queue)) == 1
