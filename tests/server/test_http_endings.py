@@ -5,6 +5,7 @@ import gc
 import logging
 import socket
 import ssl
+import struct
 import sys
 import threading
 import weakref
@@ -21,6 +22,9 @@ from tests.server.conftest import ACME, TIMEOUT_SECS, read_to_eof
 ITEMS = "/v1/work-items"
 CHUNKED = "Transfer-Encoding: chunked"
 BAD_CHUNK = b"not a size\r\n"
+BAD_REQUEST = b"not a request\r\n\r\n"
+HEALTH_CHECK = b"GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n"
+FORBIDDEN_HOST = "other.example"
 MAIL_JOB = b'{"scope": "acme", "kind": "mail"}'
 
 
@@ -67,13 +71,13 @@ def logged_errors(caplog):
 @pytest.mark.parametrize("method", ["POST", "HEAD"])
 def test_bad_chunk_before_the_response(serve, dial, caplog, method):
     connection = dial(server := serve())
-    connection.sendall(head(f"{method} {ITEMS}", CHUNKED, "other.example") + BAD_CHUNK)
+    connection.sendall(head(f"{method} {ITEMS}", CHUNKED, FORBIDDEN_HOST) + BAD_CHUNK)
     assert read_to_eof(connection).startswith(b"HTTP/1.1 400 ")
     wait_for_requests(server)
     assert logged_errors(caplog) == []
 
 
-@pytest.mark.parametrize(("host", "status"), [("other.example", b" 403 "), ("localhost", b" 413 ")])
+@pytest.mark.parametrize(("host", "status"), [(FORBIDDEN_HOST, b" 403 "), ("localhost", b" 413 ")])
 def test_bad_chunk_after_the_response_has_begun(serve, dial, caplog, host, status):
     connection = dial(server := serve(max_message_bytes=1000))
     connection.sendall(head(f"POST {ITEMS}", CHUNKED, host) + b"800\r\n" + bytes(0x800) + b"\r\n")
@@ -115,12 +119,17 @@ def test_line_end_after_the_last_request_is_ignored(jobs, serve, dial, may_authe
     assert [job.kind for job in jobs.list()] == ["mail"]
 
 
-def test_connection_is_freed_after_a_400(serve, dial):
-    connection = dial(server := serve(header_secs=3600))
-    wait_until(lambda: uvicorn_state(server).connections)
-    protocols = weakref.WeakSet(uvicorn_state(server).connections)
-    connection.sendall(b"not a request\r\n\r\n")
-    assert read_to_eof(connection).startswith(b"HTTP/1.1 400 ")
+@pytest.mark.parametrize("uses_tls", [False, True])
+@pytest.mark.parametrize("data", [BAD_REQUEST, HEALTH_CHECK])
+def test_connection_is_freed_after_a_reset(serve, dial, dial_tls, certificate, uses_tls, data):
+    server = serve(header_secs=3600, idle_secs=3600, tls_cert=certificate if uses_tls else None)
+    with (dial_tls if uses_tls else dial)(server) as connection:
+        connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))  # Closing sends a reset.
+        wait_until(lambda: uvicorn_state(server).connections)
+        protocols = weakref.WeakSet(uvicorn_state(server).connections)
+        connection.sendall(data)
+        assert connection.recv(65536).startswith(b"HTTP/1.1 ")
+        wait_for_requests(server)
 
     def is_freed():
         gc.collect()
@@ -131,7 +140,7 @@ def test_connection_is_freed_after_a_400(serve, dial):
 
 def test_shutdown_while_a_tls_client_stays_after_a_bad_chunk(serve, dial_tls, certificate, caplog):
     with dial_tls(server := serve(tls_cert=certificate)) as connection:
-        connection.sendall(head(f"POST {ITEMS}", CHUNKED, "other.example"))
+        connection.sendall(head(f"POST {ITEMS}", CHUNKED, FORBIDDEN_HOST))
         assert b" 403 " in connection.recv(65536)
         connection.sendall(BAD_CHUNK)
         read_to_eof(connection)
@@ -140,7 +149,7 @@ def test_shutdown_while_a_tls_client_stays_after_a_bad_chunk(serve, dial_tls, ce
     assert logged_errors(caplog) == []
 
 
-@pytest.mark.parametrize("data", [b"not a request\r\n\r\n", head(f"POST {ITEMS}", CHUNKED) + BAD_CHUNK])
+@pytest.mark.parametrize("data", [BAD_REQUEST, head(f"POST {ITEMS}", CHUNKED) + BAD_CHUNK])
 def test_400_disconnects_a_tls_client(serve, dial_tls, certificate, data):
     with dial_tls(server := serve(tls_cert=certificate, header_secs=2)) as connection:
         connection.sendall(data)
@@ -150,7 +159,7 @@ def test_400_disconnects_a_tls_client(serve, dial_tls, certificate, data):
 
 def test_shutdown_disconnects_an_idle_tls_client(serve, dial_tls, certificate, caplog):
     with dial_tls(server := serve(tls_cert=certificate)) as connection:
-        connection.sendall(head("GET /healthz", "Content-Length: 0"))
+        connection.sendall(HEALTH_CHECK)
         assert b" 200 " in connection.recv(65536)
         server.listeners[-1].close(TIMEOUT_SECS)
         assert not uvicorn_state(server).connections
@@ -165,7 +174,7 @@ def test_shutdown_answers_a_tls_request_in_flight(serve, dial_tls, certificate, 
         closed = pool.submit(server.listeners[-1].close, TIMEOUT_SECS)
         wait_until(lambda: not protocol.cycle.keep_alive)
         may_authenticate.set()
-        assert read_to_eof(connection).startswith(b"HTTP/1.1 503 ")
+        assert read_to_eof(connection).startswith(b"HTTP/1.1 503 ")  # A stopping server authenticates nobody.
         closed.result()
     assert logged_errors(caplog) == []
 
@@ -179,7 +188,7 @@ def test_shutdown_sends_a_slow_tls_client_its_whole_response(jobs, serve, dial_t
         (protocol,) = uvicorn_state(server).connections
         closed = pool.submit(server.listeners[-1].close, TIMEOUT_SECS)
         wait_until(protocol.transport.is_closing)
-        connection.sendall(head("GET /healthz", "Content-Length: 0"))  # A closed socket would answer with a reset.
+        connection.sendall(HEALTH_CHECK)  # A closed socket would answer with a reset.
         assert b64encode(payload) in read_to_eof(connection)
         closed.result()
     assert logged_errors(caplog) == []

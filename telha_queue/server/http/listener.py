@@ -175,10 +175,12 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
                 self._start_header_timer()
 
         def connection_lost(self, exc: Exception | None) -> None:
+            # Any timer would keep the connection's buffers in memory.
             self._stop_header_timer()
             self._stop_read_timer()
+            self._unset_keepalive_if_required()  # uvicorn omits this after a reset.
             if self._close_timer is not None:
-                self._close_timer.cancel()  # It would keep the connection's buffers in memory.
+                self._close_timer.cancel()
             if self.cycle is not None and not self.cycle.more_body:  # The request is whole, so it still runs.
                 self.cycle.scope["state"][REST_OF_BODY] = self.cycle.body
             super().connection_lost(exc)
@@ -191,7 +193,7 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
             except h11.LocalProtocolError:  # A response has already begun, or the method is HEAD.
                 self.transport.abort()  # With TLS, closing would wait for the client.
             else:
-                # Not at once, because the client may send its body before it reads the response.
+                # A TLS client gets time to send its body before it reads. The header timer may have stopped.
                 self._close_timer = self.loop.call_later(header_secs, self._skip_tls_close_wait)
 
         def data_received(self, data: bytes) -> None:
