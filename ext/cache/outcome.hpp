@@ -20,7 +20,7 @@ inline void append_bytes(std::string* out, const char* data, size_t size) noexce
 struct Outcome {
   Status status;
   Row row;
-  Row old_row;              // the previous row if the job changed priority, left the archive or had its lease cancelled
+  Row old_row;              // the previous row if the job changed priority, left the archive or reserved a slot
   int64_t due_us = -1;      // the lease deadline, the end of a cancelled lease's slot, or not_before; -1 for none
   bool is_written = false;  // this call wrote the row, so caches and waiters must be notified
   bool is_new = false;      // this call created the job

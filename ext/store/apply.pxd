@@ -68,9 +68,9 @@ cdef inline Status apply_decoded(
     if updated.state == COMPLETED or updated.state == DEAD:
         thread_finished_deltas().add(outcome.row.key(), False, <uint64_t>transition.event.at)
         if command.operation == CANCEL and job.state == LEASED:  # must match `reserved_slot` in engines/rules/
-            outcome.old_row = row
             outcome.due_us = max(job.lease_deadline, now_us + min(job.lease_ttl_us, INT64_MAX - now_us))
-            put_reserved_slot(store, batch, row, job[0], outcome.due_us)
+            if put_reserved_slot(store, batch, row, job[0], outcome.due_us):
+                outcome.old_row = row
         if updated.has_dependents >= 0:
             put_release_marker(batch, store.database.family(LINKS), row.job_id(), store.random())
     if job.expires_at >= 0 and job.state == DEAD and updated.state == PENDING:

@@ -187,28 +187,28 @@ inline Status load_scheduler_at(Store* store, int64_t now_us) noexcept {
   }
 }
 
-// Stages the slot of a lease that the batch cancels, if a `running` limit applies to it. Takes the mutex itself.
-[[gnu::cold]] inline void put_reserved_slot(Store* store, rocksdb::WriteBatch* batch, const Row& row,
+// Stages the slot of a lease that the batch cancels, and returns true, if a `running` limit applies to it.
+// Takes the mutex itself.
+[[gnu::cold]] inline bool put_reserved_slot(Store* store, rocksdb::WriteBatch* batch, const Row& row,
                                             const record::RecordView& job, int64_t until_us) noexcept {
-  if (!store->scheduler.may_be_active()) return;
+  if (!store->scheduler.may_be_active()) return false;
   const JobTraits traits = JobTraits::of(row.key(), job);
   const std::lock_guard lock(store->mutex);
-  if (load_limits(store).ok() && !store->scheduler.limits.has_running_limit(traits)) return;
+  if (load_limits(store).ok() && !store->scheduler.limits.has_running_limit(traits)) return false;
   (void)batch->Put(store->database.family(ColumnFamily::kMeta),
                    ReservedSlots::lease_id(row.key(), row.job_id(), job.lease_generation, job.worker_id),
                    ReservedSlots::Slot::of(traits, until_us).encode());
+  return true;
 }
 
-// Keeps the slot of the cancelled lease in `outcome->old_row`, if a `running` limit applies to it.
+// Counts the slot that put_reserved_slot() wrote for `outcome->old_row`, even if the limits have changed since.
 [[gnu::cold]] inline void reserve_slot(Store* store, const Outcome* outcome) noexcept {
   const Row& row = outcome->old_row;
   record::RecordView job;
-  if (!load_limits(store).ok() || !store->scheduler.is_active()) return;
+  if (!load_limits(store).ok()) return;
   if (!decode_job({row.key(), kKeyBytes}, view_of(row.value()), &job)) return;
-  const JobTraits traits = JobTraits::of(row.key(), job);
-  if (!store->scheduler.limits.has_running_limit(traits)) return;
   store->scheduler.reserve_slot(ReservedSlots::lease_id(row.key(), row.job_id(), job.lease_generation, job.worker_id),
-                                ReservedSlots::Slot::of(traits, outcome->due_us));
+                                ReservedSlots::Slot::of(JobTraits::of(row.key(), job), outcome->due_us));
 }
 
 // Frees a lease's slot, if it has one. That takes a write of its own, because the lease's outcome is rejected. Releases

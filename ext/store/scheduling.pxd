@@ -16,7 +16,7 @@ cdef extern from "store/scheduling.hpp" namespace "telha" nogil:
     Status load_scheduler(Store* store) noexcept
     Status load_scheduler_at(Store* store, int64_t now_us) noexcept
     void schedule_updated(Store* store, const Outcome* outcome) noexcept
-    void put_reserved_slot(
+    bint put_reserved_slot(
         Store* store, WriteBatch* batch, const Row& row, const RecordView& job, int64_t until_us
     ) noexcept
     void reserve_slot(Store* store, const Outcome* outcome) noexcept

@@ -2,6 +2,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from functools import partial
 from random import Random
 
 import pytest
@@ -114,3 +115,18 @@ def test_reserved_slot_survives_a_restart(path, clock, is_reported):
     with Queue.open(path, CONFIG, clock) as queue:
         assert queue.lease_next(ACME, worker_id="w") is not None
         assert queue._engine.list_meta_rows(b"slot:", b"slot:", 10) == []
+
+
+@pytest.mark.parametrize("is_removed", [False, True])
+def test_slots_match_their_rows_if_a_limit_changes_during_a_cancellation(path, clock, run_concurrently, is_removed):
+    with Queue.open(path, QueueConfig(fairness="fair"), clock) as queue:  # syncing makes the calls overlap
+        set_limit, remove_limit = partial(queue.set_limit, "crm", running=100), partial(queue.remove_limit, "crm")
+        prepare, change = (set_limit, remove_limit) if is_removed else (remove_limit, set_limit)
+        queue.enqueue_many(ACME, [JobSpec("work")] * 30)
+        for lease in queue.lease_many(ACME, 30, worker_id="w"):
+            prepare()
+            run_concurrently(change, partial(queue.cancel, ACME, lease.job_id))
+        set_limit()
+        usage = queue.limit_usage("crm")
+    with Queue.open(path, CONFIG, clock) as queue:
+        assert queue.limit_usage("crm") == usage
