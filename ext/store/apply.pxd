@@ -28,6 +28,7 @@ cdef inline Status apply_command(
     """Apply a command to a row and stage the result. On error, `outcome` and the batch are unchanged.
 
     CODE_INVALID_TRANSITION also means "not due yet", which only internal commands can encounter.
+    A cancellation may take the store mutex, so its caller must not hold it.
     """
     cdef UninitializedView job
     cdef Status status = decode_row(row.key(), row.value(), &job.view)

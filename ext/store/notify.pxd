@@ -30,7 +30,7 @@ cdef inline void notify_updated(Store* store, const Outcome* outcome) noexcept n
         store.windows.remove(outcome.old_row.key())
         if outcome.old_row.is_archived():
             store.scopes.add(outcome.row.key())  # the scope may have had only archived jobs at load time
-        elif key_state(outcome.old_row.key()) == LEASED:
+        elif key_state(outcome.old_row.key()) == LEASED:  # a cancellation that wrote a slot
             reserve_slot(store, outcome)
     if key_state(outcome.row.key()) == LEASED:
         store.leased_rows.put(outcome.row)

@@ -188,7 +188,7 @@ inline Status load_scheduler_at(Store* store, int64_t now_us) noexcept {
 }
 
 // Stages the slot of a lease that the batch cancels, and returns true, if a `running` limit applies to it.
-// Takes the mutex itself.
+// Assumes that one does if the limits cannot be loaded. Takes the mutex itself.
 [[gnu::cold]] inline bool put_reserved_slot(Store* store, rocksdb::WriteBatch* batch, const Row& row,
                                             const record::RecordView& job, int64_t until_us) noexcept {
   if (!store->scheduler.may_be_active()) return false;

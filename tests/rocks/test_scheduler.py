@@ -118,8 +118,9 @@ def test_reserved_slot_survives_a_restart(path, clock, is_reported):
 
 
 @pytest.mark.parametrize("is_removed", [False, True])
-def test_slots_match_their_rows_if_a_limit_changes_during_a_cancellation(path, clock, run_concurrently, is_removed):
-    with Queue.open(path, QueueConfig(fairness="fair"), clock) as queue:  # syncing makes the calls overlap
+@pytest.mark.parametrize("fairness", ["priority", "fair"])
+def test_slots_match_their_rows_after_racing_a_limit_change(path, clock, run_concurrently, is_removed, fairness):
+    with Queue.open(path, QueueConfig(fairness=fairness), clock) as queue:  # syncing makes the calls overlap
         set_limit, remove_limit = partial(queue.set_limit, "crm", running=100), partial(queue.remove_limit, "crm")
         prepare, change = (set_limit, remove_limit) if is_removed else (remove_limit, set_limit)
         queue.enqueue_many(ACME, [JobSpec("work")] * 30)
