@@ -6,7 +6,6 @@ import logging
 import socket
 import ssl
 import struct
-import sys
 import threading
 import weakref
 from base64 import b64encode
@@ -31,8 +30,6 @@ MAIL_JOB = b'{"scope": "acme", "kind": "mail"}'
 @pytest.fixture
 def dial_tls(dial, ca, monkeypatch):
     """Like `dial`, with TLS. The client never confirms a close, and asyncio's wait for that outlasts the test."""
-    if sys.platform != "linux":
-        pytest.skip("on other systems, the server waits for the confirmation")
     monkeypatch.setattr(asyncio.constants, "SSL_SHUTDOWN_TIMEOUT", 3600)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     ca.configure_trust(context)
@@ -150,6 +147,7 @@ def test_shutdown_while_a_tls_client_stays_after_a_bad_chunk(serve, dial_tls, ce
 
 
 @pytest.mark.parametrize("data", [BAD_REQUEST, head(f"POST {ITEMS}", CHUNKED) + BAD_CHUNK])
+@pytest.mark.linux
 def test_400_disconnects_a_tls_client(serve, dial_tls, certificate, data):
     with dial_tls(server := serve(tls_cert=certificate, header_secs=2)) as connection:
         connection.sendall(data)
@@ -157,6 +155,7 @@ def test_400_disconnects_a_tls_client(serve, dial_tls, certificate, data):
         wait_until(lambda: not uvicorn_state(server).connections)
 
 
+@pytest.mark.linux
 def test_shutdown_disconnects_an_idle_tls_client(serve, dial_tls, certificate, caplog):
     with dial_tls(server := serve(tls_cert=certificate)) as connection:
         connection.sendall(HEALTH_CHECK)
@@ -166,6 +165,7 @@ def test_shutdown_disconnects_an_idle_tls_client(serve, dial_tls, certificate, c
     assert logged_errors(caplog) == []
 
 
+@pytest.mark.linux
 def test_shutdown_answers_a_tls_request_in_flight(serve, dial_tls, certificate, may_authenticate, caplog):
     with dial_tls(server := serve(tls_cert=certificate)) as connection, ThreadPoolExecutor() as pool:
         connection.sendall(head(f"POST {ITEMS}", f"Content-Length: {len(MAIL_JOB)}") + MAIL_JOB)
@@ -179,6 +179,7 @@ def test_shutdown_answers_a_tls_request_in_flight(serve, dial_tls, certificate, 
     assert logged_errors(caplog) == []
 
 
+@pytest.mark.linux
 def test_shutdown_sends_a_slow_tls_client_its_whole_response(jobs, serve, dial_tls, certificate, caplog):
     payload = bytes(900_000)  # more than the client's socket can buffer
     job = jobs.enqueue(ACME, "large", payload)
