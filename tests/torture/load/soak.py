@@ -53,6 +53,7 @@ class Soak:
         self.stalled: deque[tuple[int, JobRecord]] = deque()
         self.counters = Counter[str]()
         self.lease_ns: list[int] = []
+        self.reference_ns: list[int] = []
         self.phases: list[dict[str, float]] = []
         self.memory: list[int] = []
 
@@ -89,6 +90,7 @@ class Soak:
         start_ns = time.thread_time_ns()
         job = self.queue.lease_next(ACME, worker_id="w", lease_ttl_secs=TTL_SECS)
         self.lease_ns.append(time.thread_time_ns() - start_ns)
+        self.reference_ns.append(time_reference_work())
         return job
 
     def _work(self, tick: int, job: JobRecord) -> None:
@@ -118,8 +120,10 @@ class Soak:
 
     def _measure(self) -> None:
         ordered = sorted(self.lease_ns)
+        relative = median(lease / reference for lease, reference in zip(self.lease_ns, self.reference_ns, strict=True))
+        self.phases.append({"lease": median(ordered), "p99": ordered[len(ordered) * 99 // 100], "relative": relative})
         self.lease_ns = []
-        self.phases.append({"lease": median(ordered), "p99": ordered[len(ordered) * 99 // 100]})
+        self.reference_ns = []
 
     def result(self) -> Result:
         """Close the queue and compare the measurements with their limits."""
@@ -135,7 +139,7 @@ class Soak:
         late_less_slack = late - MEMORY_SLACK_KIB
         metrics = {
             "late/warm memory (permille)": round(1000 * max(late_less_slack, 0) / warm),
-            "late/early lease time (permille)": round(1000 * last["lease"] / self.phases[1]["lease"]),
+            "late/early lease time (permille)": round(1000 * last["relative"] / self.phases[1]["relative"]),
             "disk/live bytes (permille)": round(1000 * on_disk / live),
         }
         failures = [
@@ -150,6 +154,16 @@ class Soak:
         counters = {**self.counters, **metrics, **latencies, **memory}
         done = counters.pop("enqueued")
         return Result(done, counters["completed"] + counters["reaped"], counters=counters, failures=tuple(failures))
+
+
+def time_reference_work() -> int:
+    """Return the CPU time of a fixed computation, in nanoseconds.
+
+    The speed of a shared core varies by more than the limit on lease time, so each lease is measured in this unit.
+    """
+    start_ns = time.thread_time_ns()
+    repr(CONFIG)
+    return time.thread_time_ns() - start_ns
 
 
 def anonymous_rss_kib() -> int:
