@@ -1,7 +1,8 @@
 """The `soak` harness: days of simulated time, with a reaper pass every 30 seconds.
 
 Workers crash on 5% of the leases and stall on another 5%. The final counts must be exact. Memory and CPU time per lease
-are compared with earlier in the run, and disk usage with the live data. A child process isolates the memory use.
+(relative to fixed work) are compared with earlier in the run, and disk usage with the live data. A child process
+isolates the memory use.
 """
 
 from __future__ import annotations
@@ -9,6 +10,7 @@ from __future__ import annotations
 import ctypes
 import sys
 import time
+from array import array
 from collections import Counter, deque
 from pathlib import Path
 from random import Random
@@ -53,7 +55,7 @@ class Soak:
         self.stalled: deque[tuple[int, JobRecord]] = deque()
         self.counters = Counter[str]()
         self.lease_ns: list[int] = []
-        self.reference_ns: list[int] = []
+        self.relative_times = array("f")  # compact, because it counts toward the measured memory
         self.phases: list[dict[str, float]] = []
         self.memory: list[int] = []
 
@@ -90,7 +92,7 @@ class Soak:
         start_ns = time.thread_time_ns()
         job = self.queue.lease_next(ACME, worker_id="w", lease_ttl_secs=TTL_SECS)
         self.lease_ns.append(time.thread_time_ns() - start_ns)
-        self.reference_ns.append(time_reference_work())
+        self.relative_times.append(self.lease_ns[-1] / time_reference_work())
         return job
 
     def _work(self, tick: int, job: JobRecord) -> None:
@@ -120,10 +122,10 @@ class Soak:
 
     def _measure(self) -> None:
         ordered = sorted(self.lease_ns)
-        relative = median(lease / reference for lease, reference in zip(self.lease_ns, self.reference_ns, strict=True))
+        relative = median(self.relative_times)
         self.phases.append({"lease": median(ordered), "p99": ordered[len(ordered) * 99 // 100], "relative": relative})
         self.lease_ns = []
-        self.reference_ns = []
+        self.relative_times = array("f")
 
     def result(self) -> Result:
         """Close the queue and compare the measurements with their limits."""
@@ -162,8 +164,8 @@ def time_reference_work() -> int:
     The speed of a shared core varies by more than the limit on lease time, so each lease is measured in this unit.
     """
     start_ns = time.thread_time_ns()
-    repr(CONFIG)
-    return time.thread_time_ns() - start_ns
+    repr(CONFIG)  # takes about as long as a lease, and does not depend on the queue
+    return max(1, time.thread_time_ns() - start_ns)  # The clock of a virtual machine can stand still.
 
 
 def anonymous_rss_kib() -> int:
