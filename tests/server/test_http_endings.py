@@ -36,6 +36,13 @@ def dial_tls(dial, ca, monkeypatch):
     return lambda server: context.wrap_socket(dial(server), server_hostname="localhost")
 
 
+@pytest.fixture(params=["this system", "without acknowledgements"])
+def any_system(request, monkeypatch):
+    """Repeat a test as on a system that does not tell what the peer has acknowledged."""
+    if request.param != "this system":
+        monkeypatch.setattr("telha_queue.server.http.listener.unacknowledged_bytes", lambda sock: None)
+
+
 @pytest.fixture
 def may_authenticate(monkeypatch):
     """An event for which the authentication of each request waits."""
@@ -147,7 +154,7 @@ def test_shutdown_while_a_tls_client_stays_after_a_bad_chunk(serve, dial_tls, ce
 
 
 @pytest.mark.parametrize("data", [BAD_REQUEST, head(f"POST {ITEMS}", CHUNKED) + BAD_CHUNK])
-@pytest.mark.linux
+@pytest.mark.usefixtures("any_system")
 def test_400_disconnects_a_tls_client(serve, dial_tls, certificate, data):
     with dial_tls(server := serve(tls_cert=certificate, header_secs=2)) as connection:
         connection.sendall(data)
@@ -155,7 +162,7 @@ def test_400_disconnects_a_tls_client(serve, dial_tls, certificate, data):
         wait_until(lambda: not uvicorn_state(server).connections)
 
 
-@pytest.mark.linux
+@pytest.mark.usefixtures("any_system")
 def test_shutdown_disconnects_an_idle_tls_client(serve, dial_tls, certificate, caplog):
     with dial_tls(server := serve(tls_cert=certificate)) as connection:
         connection.sendall(HEALTH_CHECK)
@@ -165,7 +172,7 @@ def test_shutdown_disconnects_an_idle_tls_client(serve, dial_tls, certificate, c
     assert logged_errors(caplog) == []
 
 
-@pytest.mark.linux
+@pytest.mark.usefixtures("any_system")
 def test_shutdown_answers_a_tls_request_in_flight(serve, dial_tls, certificate, may_authenticate, caplog):
     with dial_tls(server := serve(tls_cert=certificate)) as connection, ThreadPoolExecutor() as pool:
         connection.sendall(head(f"POST {ITEMS}", f"Content-Length: {len(MAIL_JOB)}") + MAIL_JOB)

@@ -136,8 +136,11 @@ def _ssl_context_factory(settings: ServerSettings) -> Callable[..., ssl.SSLConte
 
 
 def _is_delivered(transport: asyncio.Transport) -> bool:
-    """Whether the peer is known to have all output. After a close, input would make the kernel discard the rest."""
-    return transport.get_write_buffer_size() == 0 and unacknowledged_bytes(transport.get_extra_info("socket")) == 0
+    """Whether the peer has all output. After a close, input would make the kernel discard the rest.
+
+    Where the system does not tell, it suffices that the kernel has the output, as for a connection without TLS.
+    """
+    return transport.get_write_buffer_size() == 0 and not unacknowledged_bytes(transport.get_extra_info("socket"))
 
 
 class _BoundedConnection(h11.Connection):
@@ -220,7 +223,7 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
             self._skip_tls_close_wait()
 
         def _skip_tls_close_wait(self) -> None:
-            """Disconnect as soon as a TLS connection has been closed and its output delivered. Works only on Linux.
+            """Disconnect as soon as a TLS connection has been closed and its output delivered.
 
             asyncio would wait 30 s for the client to confirm, which an idle client in a connection pool never does.
             """
