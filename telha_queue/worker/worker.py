@@ -83,6 +83,7 @@ from telha_queue.worker.policy import DEFAULT_LATE, resolve_policy
 from telha_queue.worker.postponed import PostponedJobs
 from telha_queue.worker.processes.forced_exit import ExitPlan
 from telha_queue.worker.processes.memory_limit import MemoryLimit
+from telha_queue.worker.processes.signals import protecting_forks
 from telha_queue.worker.processes.supervisor_link import current_link
 from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.settings import MAX_TASKS as MAX_TASKS
@@ -579,7 +580,8 @@ class Worker:
             except (PermissionDenied, Unauthenticated) as error:
                 raise ConfigError(f"waiting for limits requires reading jobs: {error}") from None
         # First, so that a signal interrupts a resource that hangs, and a supervisor sees a failure as one of loading.
-        self._open_resources()
+        with protecting_forks(self._worker_run_loop.stop_notice):
+            self._open_resources()
         return self._worker_run_loop.run(
             until_idle=until_idle, has_max_jobs=bool(max_jobs), wait_for_limits=wait_for_limits
         )

@@ -190,6 +190,27 @@ def test_descendants_of_a_fork_can_be_ended_while_the_worker_is_stopping(functio
         assert child.call(function) == -signal.SIGTERM
 
 
+def drain_by_group_signal(source, kind, options, shared_path, tmp_path):
+    """Signal a worker's process groups while a job is in `wait_for_test`, and return the job's final state."""
+    (tmp_path / "tasks.py").write_text(source.replace("PATH", repr(str(shared_path))))
+    with Queue.open(shared_path) as queue:
+        job = queue.enqueue(Scope.named("app"), kind, b"{}", max_attempts=1)
+    command = [sys.executable, "-m", "telha_queue.cli", "worker", "tasks:app", *options.split()]
+    with subprocess.Popen(command, cwd=tmp_path, start_new_session=True) as worker:
+        try:
+            pids = tmp_path / "pids"
+            wait_until(lambda: pids.exists() and pids.read_text().endswith("\n"), 120)
+            for group in {worker.pid, *(os.getpgid(int(pid)) for pid in pids.read_text().split())}:
+                os.killpg(group, signal.SIGTERM)
+            (tmp_path / "signalled").touch()
+            assert worker.wait(60) == 0
+        finally:
+            with suppress(ProcessLookupError):
+                os.killpg(worker.pid, signal.SIGKILL)
+    with Queue.open(shared_path, shared=True) as queue:
+        return queue.find(job.job_id).state
+
+
 TASKS = """
 import asyncio, multiprocessing, os, pathlib, time
 from concurrent.futures import ProcessPoolExecutor
@@ -230,23 +251,7 @@ def process():
     ("kind", "options"), [("thread", ""), ("coroutine", ""), ("process", ""), ("thread", "--processes 2")]
 )
 def test_signal_to_the_whole_service_drains_a_job_with_nested_pools(shared_path, tmp_path, kind, options):
-    (tmp_path / "tasks.py").write_text(TASKS.replace("PATH", repr(str(shared_path))))
-    with Queue.open(shared_path) as queue:
-        job = queue.enqueue(Scope.named("app"), kind, b"{}", max_attempts=1)
-    command = [sys.executable, "-m", "telha_queue.cli", "worker", "tasks:app", *options.split()]
-    with subprocess.Popen(command, cwd=tmp_path, start_new_session=True) as worker:
-        try:
-            pids = tmp_path / "pids"
-            wait_until(lambda: pids.exists() and pids.read_text().endswith("\n"), 120)
-            for group in {worker.pid, *(os.getpgid(int(pid)) for pid in pids.read_text().split())}:
-                os.killpg(group, signal.SIGTERM)
-            (tmp_path / "signalled").touch()
-            assert worker.wait(60) == 0
-        finally:
-            with suppress(ProcessLookupError):
-                os.killpg(worker.pid, signal.SIGKILL)
-    with Queue.open(shared_path, shared=True) as queue:
-        assert queue.find(job.job_id).state is JobState.COMPLETED
+    assert drain_by_group_signal(TASKS, kind, options, shared_path, tmp_path) is JobState.COMPLETED
 
 
 JOINS_AT_EXIT = """
@@ -293,3 +298,39 @@ def test_resource_may_close_signalled_forks_or_wait_for_them(shared_path, tmp_pa
         finally:
             with suppress(ProcessLookupError):
                 os.killpg(worker.pid, signal.SIGKILL)
+
+
+POOL_RESOURCE = """
+import multiprocessing, os, pathlib, time
+from concurrent.futures import ProcessPoolExecutor
+from telha_queue import App, current_job
+
+def wait_for_test():
+    pathlib.Path("pids").write_text(f"{os.getpid()}\\n")
+    while not os.path.exists("signalled"):
+        time.sleep(0.01)
+
+def sync_pool():
+    with ProcessPoolExecutor(1, multiprocessing.get_context("fork")) as pool:
+        pool.submit(int).result()  # forks
+        yield pool
+
+async def async_pool():
+    for pool in sync_pool():
+        yield pool
+
+app = App(PATH, lifespan={"pool": RESOURCE})
+
+@app.task
+def compute():
+    current_job().resources["pool"].submit(wait_for_test).result()
+"""
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize(
+    ("resource", "options"), [("sync_pool", ""), ("async_pool", ""), ("sync_pool", "--processes 2")]
+)
+def test_signal_to_the_whole_service_drains_a_job_in_a_lifespans_pool(shared_path, tmp_path, resource, options):
+    source = POOL_RESOURCE.replace("RESOURCE", resource)
+    assert drain_by_group_signal(source, "compute", options, shared_path, tmp_path) is JobState.COMPLETED

@@ -109,6 +109,7 @@ class RunLoop:
         """Stop the worker and raise ConfigError if its memory limit is too low to run a job."""
         if self.memory is not None:
             with ExitStack() as on_error:
+                on_error.callback(self.stop_notice.close)
                 on_error.callback(self.worker.stop)
                 self.memory.check_startup(self.settings.max_task_processes)
                 on_error.pop_all()

@@ -7,8 +7,8 @@ import signal
 import socket
 import sys
 import threading
-from collections.abc import Callable, Mapping
-from contextlib import ExitStack, suppress
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import ExitStack, contextmanager, suppress
 from types import FrameType
 from typing import Any, Self
 
@@ -43,9 +43,7 @@ class ShutdownSignals:
         self._on_repeat = on_repeat
 
     def __enter__(self) -> Self:
-        numbers = [signal.SIGTERM, signal.SIGINT]
-        if signal.getsignal(HANGUP_SIGNAL) is signal.SIG_DFL:
-            numbers.append(HANGUP_SIGNAL)
+        numbers = _shutdown_signals()
         reserve_standard_descriptors()
         with ExitStack() as restore:
             self._reader, writer = socket.socketpair()
@@ -85,6 +83,40 @@ class ShutdownSignals:
         if was_received and number != HANGUP_SIGNAL:  # a closing terminal can send SIGHUP twice
             self.is_repeated = True
             self._on_repeat()
+
+
+def _shutdown_signals() -> list[signal.Signals]:
+    numbers = [signal.SIGTERM, signal.SIGINT]
+    if signal.getsignal(HANGUP_SIGNAL) is signal.SIG_DFL:
+        numbers.append(HANGUP_SIGNAL)
+    return numbers
+
+
+@contextmanager
+def protecting_forks(stop_notice: StopNotice) -> Iterator[None]:
+    """Protect the block's forks as `ShutdownSignals` does, without handling any signal in this process.
+
+    The notice stays open for the `ShutdownSignals` that follows, unless the block raises.
+    """
+    if threading.current_thread() is not threading.main_thread():
+        yield
+        return
+
+    def protect() -> None:
+        handlers = {number: signal.getsignal(number) for number in _shutdown_signals()}
+        # None stands for a handler that native code has installed, which Python cannot restore.
+        restore_in_fork({number: handler for number, handler in handlers.items() if handler is not None}, notice)
+
+    reserve_standard_descriptors()
+    notice = stop_notice.reader()
+    fork_resets[protect] = protect
+    try:
+        yield
+    except BaseException:
+        stop_notice.close()
+        raise
+    finally:
+        fork_resets.pop(protect, None)
 
 
 def restore_in_fork(handlers: Mapping[signal.Signals, Any], notice: socket.socket) -> None:
