@@ -9,13 +9,16 @@ from uuid import UUID
 from telha_queue._internal._facade import new_job, new_jobs, scope_key, token
 from telha_queue._internal.named_tuples import field_values
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
-from telha_queue.data import row_key
+from telha_queue.data import family_prefix, row_key
 from telha_queue.engines.interface import DataWrite, JobRecords, JobUpdate, NewJob, TransactionResult
 from telha_queue.errors import InvalidArgument, PayloadTooLarge
 from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobSpec, Lease
+from telha_queue.model.postponed_rows import PAYLOADS_FAMILY
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.scope import Scope
+
+_POSTPONED_PAYLOADS_PREFIX = family_prefix(PAYLOADS_FAMILY)
 
 checkpoint_hooks: dict[tuple[UUID, int], Callable[[Transaction, bytes], None]] = {}
 """By job id and lease generation: adds the rows that belong with a running job's durable checkpoint to its write."""
@@ -24,6 +27,11 @@ checkpoint_hooks: dict[tuple[UUID, int], Callable[[Transaction, bytes], None]] =
 def checkpoint_hook(lease: JobRecord | Lease) -> Callable[[Transaction, bytes], None] | None:
     """Return the entry of `checkpoint_hooks` for a lease, if any."""
     return checkpoint_hooks.get((UUID(bytes=token(lease).job_id), lease.lease_generation)) if checkpoint_hooks else None
+
+
+def is_postponed_payload(put: DataWrite) -> bool:
+    """The first such row of a transaction does not count toward its size, because one job may exceed that limit."""
+    return put.value is not None and put.key.startswith(_POSTPONED_PAYLOADS_PREFIX)
 
 
 class WriteSet(NamedTuple):
@@ -228,7 +236,9 @@ class Transaction:
         self._require_open()
         if len(self._work.puts) == MAX_BATCH_JOBS:
             raise InvalidArgument(f"a transaction can write at most {MAX_BATCH_JOBS} rows")
-        self._reserve_bytes(len(put.key) + len(put.value or b""))
+        is_exempt = is_postponed_payload(put) and not any(map(is_postponed_payload, self._work.puts))
+        if not is_exempt:
+            self._reserve_bytes(len(put.key) + len(put.value or b""))
         self._work.puts.append(put)
 
     def _require_capacity(self, count: int) -> None:

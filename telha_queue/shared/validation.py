@@ -71,6 +71,7 @@ from telha_queue.queue import MAX_CHANGE_NUMBER, MAX_KEPT_CHANGES, MAX_LIST, MIN
 from telha_queue.reports import MAX_ACTOR_BYTES, WorkerInfo, WorkerSchedule
 from telha_queue.scope import SCOPE_BYTES, Scope
 from telha_queue.shared.protocol import METHODS, decode
+from telha_queue.transaction import is_postponed_payload
 
 Check = Callable[[Any], Any]
 
@@ -405,7 +406,9 @@ def _transaction_size(changes: list[JobUpdate], groups: list[JobGroup], puts: li
     jobs = [job for group in groups for job in group.jobs]
     check.integer("the number of job operations", len(changes) + len(jobs), 0, MAX_BATCH_JOBS)
     size_bytes = sum(len(change.command.continuation) + len(change.result or b"") for change in changes)
-    size_bytes += sum(len(job.payload) for job in jobs) + sum(len(key) + len(value or b"") for key, value in puts)
+    size_bytes += sum(len(job.payload) for job in jobs)
+    exempt = next(filter(is_postponed_payload, puts), None)
+    size_bytes += sum(len(put.key) + len(put.value or b"") for put in puts if put is not exempt)
     if size_bytes > MAX_BATCH_BYTES:
         raise PayloadTooLarge("the transaction", size_bytes=size_bytes, limit_bytes=MAX_BATCH_BYTES)
 

@@ -145,14 +145,8 @@ def scan_rows(
 
 
 def read_payload(queue: Queue, key: PostponedKey) -> bytes | None:
-    """Return a postponed job's payload, or None if its rows have been removed.
-
-    One that was too large for a row is read from the original job. That raises JobNotFound after a purge.
-    """
-    payload = queue.data(PAYLOADS_FAMILY).get(key.encode())
-    if payload is None and queue.data(JOBS_FAMILY).get(key.encode()) is not None:
-        return queue.get(key.scope, key.job_id).payload
-    return payload
+    """Return a postponed job's payload, or None if its rows have been removed."""
+    return queue.data(PAYLOADS_FAMILY).get(key.encode())
 
 
 def read_specs(queue: Queue, key: PostponedKey, job: Postponed) -> list[JobSpec]:
@@ -193,8 +187,7 @@ def delete_rows(tx: Transaction, key: PostponedKey) -> None:
 
 def _put_rows(tx: Transaction, key: PostponedKey, on_dead: JobSpec, payload: bytes, **fields: object) -> None:
     tx.put(JOBS_FAMILY, key.encode(), json.dumps({"reaction": _options_of(on_dead), **fields}).encode())
-    if len(payload) <= _MAX_PAYLOAD_BYTES:  # see `read_payload`
-        tx.put(PAYLOADS_FAMILY, key.encode(), payload)
+    tx.put(PAYLOADS_FAMILY, key.encode(), payload)
 
 
 def _options_of(on_dead: JobSpec) -> dict[str, Any]:

@@ -11,14 +11,15 @@ from telha_queue import App, JobState, QueueConfig, Scope
 from telha_queue.bulk import JobFilter
 from telha_queue.cli.app import telha
 from telha_queue.config import GUARD_KIND, MAX_BATCH_BYTES
-from telha_queue.errors import PermissionDenied
+from telha_queue.errors import PayloadTooLarge, PermissionDenied
 from telha_queue.facade.operations import Permission
 from telha_queue.membership import GUARDED
-from telha_queue.model.postponed_rows import FAMILIES, JOBS_FAMILY
+from telha_queue.model.postponed_rows import FAMILIES, JOBS_FAMILY, PAYLOADS_FAMILY
 from telha_queue.server import session
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import WorkerLost, run_due
 from telha_queue.worker import postponed
+from tests.app import conftest
 from tests.app.test_on_dead import DAY_SECS, crash, declare, parse, parse_async, reasons, reclaim
 from tests.polling import TIMEOUT_SECS, wait_until
 
@@ -33,6 +34,13 @@ def full_backlog(app, scope=None, **limit):
     queue.set_limit(f"backlog of {scope}", scope=scope, waiting=1, **limit)
     yield
     queue.cancel(scope, blocker.job_id)
+
+
+@pytest.fixture
+def large_payloads(monkeypatch):
+    """Raise the limit of each queue of `live_app`, which must follow this fixture."""
+    monkeypatch.setenv("TELHA_JOBS_MAX_PAYLOAD_BYTES", str(2 * MAX_BATCH_BYTES))
+    monkeypatch.setattr(conftest, "FAST_CONFIG", conftest.FAST_CONFIG._replace(max_payload_bytes=2 * MAX_BATCH_BYTES))
 
 
 def rows(queue):
@@ -285,7 +293,7 @@ def test_payload_larger_than_a_transaction(app, max_attempts):
 @pytest.mark.matrix
 @pytest.mark.parametrize("spare_bytes", [-1, 0, 300])
 @pytest.mark.parametrize("ending", ["failure", "crash", "crash with a refused guard", "purge"])
-def test_payload_too_large_for_a_row_is_read_from_the_dead_job(app, caplog, ending, spare_bytes):
+def test_payload_as_large_as_a_transaction_is_postponed(app, caplog, ending, spare_bytes):
     task, seen = declare(app, lambda name: 1 / 0, max_attempts=1)
     size = MAX_BATCH_BYTES - spare_bytes - len(task.spec("").payload)
     limit = {} if ending == "crash with a refused guard" else {"kinds": "mark_failed"}
@@ -296,13 +304,33 @@ def test_payload_too_large_for_a_row_is_read_from_the_dead_job(app, caplog, endi
                 crash(app, queue)
                 reclaim(queue)
             queue.run_due()
-            assert rows(queue) == [1, 0]
+            assert rows(queue) == [1, 1]
             if ending == "purge":
                 queue.purge(app.scope, [job_id])
         queue.run_due()
         assert rows(queue) == [0, 0]
-    assert [len(each[0]) for each in seen] == ([] if ending == "purge" else [size])
-    assert (f"job {job_id}: could not enqueue its on_dead job: " in caplog.text) == (ending == "purge")
+    assert [len(each[0]) for each in seen] == [size]
+    assert "could not enqueue its on_dead job: " not in caplog.text
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("function", [parse, parse_async])
+def test_reaction_larger_than_a_transaction_survives_a_purge(large_payloads, live_app, function):
+    task, seen = declare(live_app, function, max_attempts=1)
+    name = "bad" + "x" * MAX_BATCH_BYTES
+    job_id = task.enqueue(name).job_id
+    with full_backlog(live_app):
+        assert live_app.worker().run(until_idle=True) == 0
+        live_app.queue.purge(live_app.scope, [job_id])
+    assert live_app.worker().run(until_idle=True) == 0
+    assert ([len(each[0]) for each in seen], rows(live_app.queue)) == ([len(name)], [0, 0])
+
+
+def test_only_one_postponed_payload_is_exempt_from_a_transactions_size(app):
+    with app.testing(config=QueueConfig(max_payload_bytes=MAX_BATCH_BYTES)) as queue, queue.transaction() as tx:
+        tx.put(PAYLOADS_FAMILY, b"first", bytes(MAX_BATCH_BYTES))
+        with pytest.raises(PayloadTooLarge, match="the transaction"):
+            tx.put(PAYLOADS_FAMILY, b"second", bytes(MAX_BATCH_BYTES))
 
 
 def test_crash_with_a_refused_guard_gets_its_reaction_after_a_long_outage(app):
