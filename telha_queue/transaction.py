@@ -30,7 +30,10 @@ def checkpoint_hook(lease: JobRecord | Lease) -> Callable[[Transaction, bytes], 
 
 
 def is_postponed_payload(put: DataWrite) -> bool:
-    """The first such row of a transaction does not count toward its size, because one job may exceed that limit."""
+    """Whether a write stores the payload of a postponed job.
+
+    A transaction's first such write is exempt from MAX_BATCH_BYTES, because a single payload may be larger.
+    """
     return put.value is not None and put.key.startswith(_POSTPONED_PAYLOADS_PREFIX)
 
 

@@ -124,8 +124,8 @@ class TaskOptions(WorkflowOptions, total=False):
       and pauses that cover all kinds apply to it, and a bulk cancellation skips it while its job goes on.
     - A token needs `enqueue`, for crashes also `read:work_item`, and the permission to write for purging guards.
     - A job or guard that a full backlog refuses is stored outside the backlog, without delaying the attempt or its
-      outcome. Any worker with `on_dead` enqueues it once there is room. Through a server, that needs release 0.6.0 or a
-      token that may write all scopes.
+      outcome. Any worker with `on_dead` enqueues it once there is room, even if the dead job has been purged. Through a
+      server, that needs release 0.6.0.
     - A missing permission is logged. A guard tries five times to enqueue a job that is refused for that reason, and is
       then dead until an operator retries it. Without a guard, that job is lost.
     - Retention and bulk purges keep a crashed job until its guard has completed or is purged. A job that is purged by

@@ -255,7 +255,7 @@ class _Exporter:
         for key, row in postponed_rows(self._queue, scope):
             try:
                 jobs = jobs_by_id(self._queue, key, row)
-            except InvalidArgument as error:
+            except (CorruptRecord, InvalidArgument, JobNotFound) as error:
                 self.failed += 1
                 bar.print_errors([f"the postponed jobs that follow job {key.job_id} were not exported: {error}"])
             else:

@@ -51,6 +51,11 @@ class Reaction(NamedTuple):
     def key(self) -> PostponedKey:
         return PostponedKey(self.scope, self.on_dead.kind, self.death.job_id, self.lease_generation)
 
+    @property
+    def is_oversized(self) -> bool:
+        """Whether a transaction can hold it only as rows."""
+        return len(self.payload) > _MAX_PAYLOAD_BYTES
+
     def postpone(self, tx: Transaction) -> None:
         """Store it as rows, in place of the job."""
         _put_rows(tx, self.key, self.on_dead, self.payload, headers=self.death._to_headers())
@@ -145,8 +150,15 @@ def scan_rows(
 
 
 def read_payload(queue: Queue, key: PostponedKey) -> bytes | None:
-    """Return a postponed job's payload, or None if its rows have been removed."""
-    return queue.data(PAYLOADS_FAMILY).get(key.encode())
+    """Return a postponed job's payload, or None if its rows have been removed.
+
+    The format allows a description without a payload row, which stands for the original job's payload. Reading that
+    raises JobNotFound after a purge.
+    """
+    payload = queue.data(PAYLOADS_FAMILY).get(key.encode())
+    if payload is None and queue.data(JOBS_FAMILY).get(key.encode()) is not None:
+        return queue.get(key.scope, key.job_id).payload
+    return payload
 
 
 def read_specs(queue: Queue, key: PostponedKey, job: Postponed) -> list[JobSpec]:

@@ -1,7 +1,7 @@
 """Enqueues the jobs that a full backlog has refused; see reactions.py and facade/postponed_blocks.py.
 
-Any worker that could postpone a job does so for its scope. Each job is enqueued in the write that deletes its rows, and
-workers that do so at once use the same idempotency key or unique key.
+Any worker that could postpone a job does so for its scope. Each job is enqueued in the write that deletes its rows, or
+just before if it is too large. Workers that do so at once use the same idempotency key or unique key.
 """
 
 from __future__ import annotations

@@ -96,6 +96,8 @@ def _fail_and_react(queue: Queue, failure: Failure, reaction: Reaction, guard: G
     """Store a failure that is predicted to be final, with its reaction. If the job survives, undo the reaction."""
     (stored, *enqueued), is_postponed = _write_reaction(queue, reaction, guard, failure)
     if stored.state is JobState.DEAD:
+        if reaction.is_oversized:
+            _enqueue_oversized(queue, reaction)
         return stored
     try:
         if is_postponed:
@@ -111,6 +113,16 @@ def _fail_and_react(queue: Queue, failure: Failure, reaction: Reaction, guard: G
     return stored
 
 
+def _enqueue_oversized(queue: Queue, reaction: Reaction) -> None:
+    """Replace the rows of a reaction that was postponed for its size. After an error or a crash, postponed.py does."""
+    try:
+        with queue.transaction() as tx:
+            enqueue_with(queue, tx, reaction.scope, [reaction.spec])
+            delete_rows(tx, reaction.key)
+    except JobError:
+        _log_postponement(reaction)
+
+
 def _write_reaction(
     queue: Queue, reaction: Reaction, guard: Guard | None, failure: Failure | None
 ) -> tuple[list[JobRecord], bool]:
@@ -122,24 +134,23 @@ def _write_reaction(
     if failure is not None:  # if the job survives after all, this holds the reaction back until it is cancelled
         spec = spec._replace(depends_on=[reaction.death.job_id], dependency_policy="proceed")
     postponed_guard = guard if guard is not None and guard.is_postponed(queue) else None
+    needs_rows = failure is not None and reaction.is_oversized  # as a job, it would precede the failure
 
     def write(*, postpones: bool, dismissed: Guard | None) -> tuple[list[JobRecord], bool]:
         with queue.transaction() as tx:
             if failure is not None:
                 tx.fail(failure.lease, failure.error, **_options_of(failure))
-            if postpones:
+            if postpones or needs_rows:
                 reaction.postpone(tx)
-            elif failure is None:
+            else:
                 enqueue_with(queue, tx, reaction.scope, [spec])
-            else:  # a reaction that is too large must not precede the failure
-                tx.enqueue_many(reaction.scope, [spec])
             if dismissed is not None:
                 tx.enqueue_many(reaction.scope, [dismissed.dismissal])
             if postponed_guard is not None:
                 delete_rows(tx, postponed_guard.key)
         if postpones:
             _log_postponement(reaction)
-        return tx.jobs, postpones
+        return tx.jobs, postpones or needs_rows
 
     # A dismissal needs room only if the guard is not in the queue, and is then unnecessary.
     if guard is not None:

@@ -579,7 +579,7 @@ class Worker:
                     self._backlog.check_access()
             except (PermissionDenied, Unauthenticated) as error:
                 raise ConfigError(f"waiting for limits requires reading jobs: {error}") from None
-        # First, so that a signal interrupts a resource that hangs, and a supervisor sees a failure as one of loading.
+        # Resources open first, so that a signal interrupts one that hangs, and a supervisor sees a failure to load.
         with protecting_forks(self._worker_run_loop.stop_notice):
             self._open_resources()
         return self._worker_run_loop.run(

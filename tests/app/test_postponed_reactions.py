@@ -1,6 +1,7 @@
 """`on_dead` under a full backlog: reactions and guards are postponed, and enqueued once there is room."""
 
 import json
+import sys
 from contextlib import ExitStack, closing, contextmanager, suppress
 from types import SimpleNamespace
 
@@ -11,14 +12,18 @@ from telha_queue import App, JobState, QueueConfig, Scope
 from telha_queue.bulk import JobFilter
 from telha_queue.cli.app import telha
 from telha_queue.config import GUARD_KIND, MAX_BATCH_BYTES
+from telha_queue.data import row_key
+from telha_queue.engines.interface import DataWrite
 from telha_queue.errors import PayloadTooLarge, PermissionDenied
 from telha_queue.facade.operations import Permission
+from telha_queue.job import Failure, JobSpec
 from telha_queue.membership import GUARDED
 from telha_queue.model.postponed_rows import FAMILIES, JOBS_FAMILY, PAYLOADS_FAMILY
 from telha_queue.server import session
 from telha_queue.server.tokens import Tokens
+from telha_queue.shared.validation import _transaction_size
 from telha_queue.testing import WorkerLost, run_due
-from telha_queue.worker import postponed
+from telha_queue.worker import postponed, reactions
 from tests.app import conftest
 from tests.app.test_on_dead import DAY_SECS, crash, declare, parse, parse_async, reasons, reclaim
 from tests.polling import TIMEOUT_SECS, wait_until
@@ -324,6 +329,43 @@ def test_reaction_larger_than_a_transaction_survives_a_purge(large_payloads, liv
         live_app.queue.purge(live_app.scope, [job_id])
     assert live_app.worker().run(until_idle=True) == 0
     assert ([len(each[0]) for each in seen], rows(live_app.queue)) == ([len(name)], [0, 0])
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("is_interrupted", [False, True])
+def test_oversized_reaction_is_stored_with_the_failure(app, monkeypatch, caplog, is_interrupted):
+    task, seen = declare(app, max_attempts=1)
+    with app.testing(config=QueueConfig(max_payload_bytes=2 * MAX_BATCH_BYTES)) as queue:
+        task.enqueue("x" * MAX_BATCH_BYTES)
+        failure = Failure(queue.lease_next(app.scope, "parse", worker_id="w"), "down")
+        with monkeypatch.context() as patch, suppress(SystemExit):
+            if is_interrupted:
+                patch.setattr(reactions, "enqueue_with", lambda *_: sys.exit())
+            reactions.store_failure(queue, JobSpec("mark_failed"), failure)
+        assert rows(queue) == ([1, 1] if is_interrupted else [0, 0])
+        queue.run_due()
+    assert reasons(seen) == ["attempts"]
+    assert "could not enqueue" not in caplog.text
+
+
+def test_missing_payload_row_stands_for_the_dead_jobs_payload(app):
+    task, seen = declare(app, max_attempts=1)
+    with app.testing() as queue:
+        task.enqueue("bad")
+        with full_backlog(app):
+            queue.run_due()
+            [(key, _)] = queue.data(PAYLOADS_FAMILY).scan()
+            with queue.transaction() as tx:
+                tx.delete(PAYLOADS_FAMILY, key)
+        queue.run_due()
+    assert [each[0] for each in seen] == ["bad"]
+
+
+def test_owner_exempts_only_one_postponed_payload():
+    puts = [DataWrite(row_key(PAYLOADS_FAMILY, key), bytes(MAX_BATCH_BYTES)) for key in (b"first", b"second")]
+    _transaction_size([], [], puts[:1], 0)
+    with pytest.raises(PayloadTooLarge, match="the transaction"):
+        _transaction_size([], [], puts, 0)
 
 
 def test_only_one_postponed_payload_is_exempt_from_a_transactions_size(app):

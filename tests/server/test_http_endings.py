@@ -38,7 +38,7 @@ def dial_tls(dial, ca, monkeypatch):
 
 @pytest.fixture(params=["this system", "without acknowledgements"])
 def any_system(request, monkeypatch):
-    """Repeat a test as on a system that does not tell what the peer has acknowledged."""
+    """Repeat a test as on a system that does not report what the peer has acknowledged."""
     if request.param != "this system":
         monkeypatch.setattr("telha_queue.server.http.listener.unacknowledged_bytes", lambda sock: None)
 

@@ -1,4 +1,4 @@
-"""A handler's fork obeys its parent's signals at once, and postpones others while the worker is stopping."""
+"""A worker's fork obeys its parent's signals at once, and postpones others while the worker is stopping."""
 
 import multiprocessing
 import os
@@ -302,7 +302,6 @@ def test_resource_may_close_signalled_forks_or_wait_for_them(shared_path, tmp_pa
 
 POOL_RESOURCE = """
 import multiprocessing, os, pathlib, time
-from concurrent.futures import ProcessPoolExecutor
 from telha_queue import App, current_job
 
 def wait_for_test():
@@ -311,8 +310,7 @@ def wait_for_test():
         time.sleep(0.01)
 
 def sync_pool():
-    with ProcessPoolExecutor(1, multiprocessing.get_context("fork")) as pool:
-        pool.submit(int).result()  # forks
+    with multiprocessing.get_context("fork").Pool(1) as pool:
         yield pool
 
 async def async_pool():
@@ -323,7 +321,7 @@ app = App(PATH, lifespan={"pool": RESOURCE})
 
 @app.task
 def compute():
-    current_job().resources["pool"].submit(wait_for_test).result()
+    current_job().resources["pool"].apply(wait_for_test)
 """
 
 

@@ -138,9 +138,10 @@ def _ssl_context_factory(settings: ServerSettings) -> Callable[..., ssl.SSLConte
 def _is_delivered(transport: asyncio.Transport) -> bool:
     """Whether the peer has all output. After a close, input would make the kernel discard the rest.
 
-    Where the system does not tell, it suffices that the kernel has the output, as for a connection without TLS.
+    Where the system does not report that, it suffices that the kernel has the output, as for a connection without TLS.
     """
-    return transport.get_write_buffer_size() == 0 and not unacknowledged_bytes(transport.get_extra_info("socket"))
+    sock = transport.get_extra_info("socket")
+    return transport.get_write_buffer_size() == 0 and unacknowledged_bytes(sock) in (0, None)
 
 
 class _BoundedConnection(h11.Connection):

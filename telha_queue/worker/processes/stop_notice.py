@@ -1,4 +1,4 @@
-"""Tells the forks of handlers whether their worker is stopping. ext/_forks.pyx reads it."""
+"""Tells the forks of handlers and lifespans whether their worker is stopping. ext/_forks.pyx reads it."""
 
 from __future__ import annotations
 
