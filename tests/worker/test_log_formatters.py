@@ -77,7 +77,7 @@ def test_formatter_that_cannot_be_read_whole_has_no_description(value):
     assert describe(holding(value)) is None
 
 
-SECRETS = "hunter2", "山田"
+SECRETS = "hunter2", "山田", "shop-prod"
 
 
 class Hiding(logging.Formatter):
@@ -86,7 +86,12 @@ class Hiding(logging.Formatter):
 
 
 @pytest.mark.parametrize(
-    ("key", "line"), [("public", "task key=public"), *((each, "worker key=***") for each in SECRETS)]
+    ("key", "line"),
+    [
+        ("public", "task key=public"),
+        *((each, "worker key=***") for each in SECRETS),
+        ("shop:shop-prod@db.prod", "worker key=shop:***@db.prod"),
+    ],
 )
 def test_tasks_text_is_used_unless_it_shows_what_the_worker_hides(tmp_path, key, line):
     handler = RotatingFileHandler(tmp_path / "log", maxBytes=1000)
@@ -95,3 +100,21 @@ def test_tasks_text_is_used_unless_it_shows_what_the_worker_hides(tmp_path, key,
     Formatted(f"task key={key}", id(formatter), describe(formatter)).emit(handler, record, copy(record))
     handler.close()
     assert ((tmp_path / "log").read_text(), record.asctime) == (f"{line}\n", "worker")
+
+
+@pytest.mark.parametrize(
+    ("pattern", "text", "line"),
+    [
+        ("%(message)s", "public called", "public called"),
+        ("%(message)s", "hunter2 called", "called"),
+        ("%(message).6s", "public context called", "public context called"),
+        ("%(lineno)s", "public 0", "public 0"),
+    ],
+)
+def test_tasks_context_is_shown_unless_the_worker_would_hide_it(tmp_path, pattern, text, line):
+    handler = RotatingFileHandler(tmp_path / "log", maxBytes=1000)
+    handler.setFormatter(formatter := Hiding(pattern))
+    record = logging.makeLogRecord({"msg": "called"})
+    Formatted(text, id(formatter), describe(formatter)).emit(handler, record, copy(record))
+    handler.close()
+    assert (tmp_path / "log").read_text() == f"{line}\n"

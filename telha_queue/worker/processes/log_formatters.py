@@ -7,7 +7,7 @@ import json
 import logging
 import re
 import threading
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from contextvars import Context, ContextVar
 from itertools import islice
@@ -18,6 +18,9 @@ _MAX_PARTS = 2000
 """Limits the cost of `describe`, which the worker calls for each record."""
 _WORD = re.compile(r"(?a:\w+)|[^\W\x00-\x7f]+")
 """ASCII letters are matched apart from others, which a formatter may escape."""
+_PHRASE = re.compile(r"""(?a)\w[^"'\\\x00-\x1f\x7f-\U0010ffff]*\w""")
+"""Words with the text between them, up to a character that may be escaped. A secret's words may occur elsewhere."""
+_END_MARK = "EndOfText"
 _MIN_PART_CHARACTERS = 4
 """A shorter word is too often part of another by chance."""
 _STANDARD_FIELDS = {*vars(logging.LogRecord("", 0, "", 0, "", (), None)), "message", "asctime"} - {"stack_info"}
@@ -112,12 +115,21 @@ def printed_extra_words(handler: logging.Handler, as_sent: logging.LogRecord) ->
 
 
 def _words_of(value: object) -> set[str]:
-    """Return the words in a value, also as JSON escapes them."""
+    """Return the words and phrases in a value, also as JSON escapes them."""
     if type(value) in (list, dict):
         return {word for each in _contents(value) for word in _words_of(each)}
     text = str(value)
-    words = set(_WORD.findall(text))
+    words = {*_WORD.findall(text), *_PHRASE.findall(text)}
     return words if text.isascii() else words | {json.dumps(word)[1:-1] for word in words}
+
+
+def _would_hide(own_format: Callable[[logging.LogRecord], str], record: logging.LogRecord, text: str) -> bool:
+    """Whether a formatter would hide a word of the text if the text were the record's message."""
+    with suppress(Exception):  # it may expect another type of message
+        printed = own_format(logging.makeLogRecord(vars(record) | {"msg": f"{text} {_END_MARK}"}))
+        if _END_MARK in printed:  # otherwise it omits or shortens messages
+            return any(word not in printed for word in set(_WORD.findall(text)) - _words_of(printed))
+    return False
 
 
 class Formatted(NamedTuple):
@@ -134,8 +146,8 @@ class Formatted(NamedTuple):
 
         The text is not used if the formatter has been replaced or changed by now, or if the record differs from
         `as_sent`, as when an overridden `emit` redacts it. Nor is it used if it shows a word of the record that the
-        worker's formatter hides, because that formatter may read its secrets from a global. That check cannot
-        cover what only the task has, such as the attributes of an object.
+        worker's formatter hides, because that formatter may read its secrets from a global. What only the task
+        has, such as the attributes of an object, counts as hidden if that formatter would hide it in a message.
         """
         own_format, was_assigned = handler.format, "format" in vars(handler)
         unchanged = vars(as_sent)
@@ -152,6 +164,8 @@ class Formatted(NamedTuple):
                 return self.text
             finally:
                 unchanged = vars(given).copy()  # a rotating handler formats each record twice
+            if own_text == self.text or _would_hide(own_format, given, self.text):
+                return own_text
             texts = str(as_sent.msg), as_sent.exc_text or ""
             words = _words_of([*texts, *self.extra_words]) - _words_of(own_text)
             return own_text if any(word in self.text and word not in own_text for word in words) else self.text
