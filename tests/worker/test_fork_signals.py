@@ -5,13 +5,14 @@ import os
 import signal
 import subprocess
 import sys
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from functools import partial
 
 import pytest
 
 from telha_queue import JobState, Queue, Scope
-from telha_queue.worker.processes.signals import ShutdownSignals
+from telha_queue.worker.processes.signals import ShutdownSignals, protecting_forks
+from telha_queue.worker.processes.stop_notice import StopNotice
 from tests.polling import TIMEOUT_SECS, wait_until
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
@@ -159,6 +160,17 @@ def test_parents_signal_that_the_kernel_merges_with_the_groups_is_not_lost():
             assert exit_code(child) == -signal.SIGTERM
     finally:
         signals.__exit__()
+
+
+def test_lifespans_fork_gets_ctrl_c_during_the_drain():
+    previous = signal.signal(signal.SIGINT, signal.default_int_handler)
+    try:
+        with closing(StopNotice()) as notice, protecting_forks(notice), fork() as child:
+            notice.announce()
+            signal_from_elsewhere(child, "INT")
+            assert exit_code(child) == 1
+    finally:
+        signal.signal(signal.SIGINT, previous)
 
 
 def install_handler():

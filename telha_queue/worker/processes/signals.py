@@ -43,7 +43,9 @@ class ShutdownSignals:
         self._on_repeat = on_repeat
 
     def __enter__(self) -> Self:
-        numbers = _shutdown_signals()
+        numbers = [signal.SIGTERM, signal.SIGINT]
+        if signal.getsignal(HANGUP_SIGNAL) is signal.SIG_DFL:
+            numbers.append(HANGUP_SIGNAL)
         reserve_standard_descriptors()
         with ExitStack() as restore:
             self._reader, writer = socket.socketpair()
@@ -85,17 +87,11 @@ class ShutdownSignals:
             self._on_repeat()
 
 
-def _shutdown_signals() -> list[signal.Signals]:
-    numbers = [signal.SIGTERM, signal.SIGINT]
-    if signal.getsignal(HANGUP_SIGNAL) is signal.SIG_DFL:
-        numbers.append(HANGUP_SIGNAL)
-    return numbers
-
-
 @contextmanager
 def protecting_forks(stop_notice: StopNotice) -> Iterator[None]:
     """Protect the block's forks as `ShutdownSignals` does, without handling any signal in this process.
 
+    A signal that has a handler is not postponed, because such a fork may rely on KeyboardInterrupt to clean up.
     The notice stays open for the `ShutdownSignals` that follows, unless the block raises.
     """
     if threading.current_thread() is not threading.main_thread():
@@ -103,9 +99,8 @@ def protecting_forks(stop_notice: StopNotice) -> Iterator[None]:
         return
 
     def protect() -> None:
-        handlers = {number: signal.getsignal(number) for number in _shutdown_signals()}
-        # None stands for a handler that native code has installed, which Python cannot restore.
-        restore_in_fork({number: handler for number, handler in handlers.items() if handler is not None}, notice)
+        fatal = [number for number in SIGNALS if signal.getsignal(number) is signal.SIG_DFL]
+        restore_in_fork(dict.fromkeys(fatal, signal.SIG_DFL), notice)
 
     reserve_standard_descriptors()
     notice = stop_notice.reader()
