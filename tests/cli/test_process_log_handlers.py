@@ -299,3 +299,41 @@ def test_extra_field_that_only_the_worker_redacts_stays_hidden(path, tmp_path):
     (tmp_path / "tasks.py").write_text(SECRET_SCRIPT.replace("PATH", repr(str(path))))
     subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
     assert (tmp_path / "shop.log").read_text().splitlines() == ["r1 u7 public", "- - ***", "- - ***"]
+
+
+ATTRIBUTE_SCRIPT = """
+import logging
+from logging.handlers import RotatingFileHandler
+from telha_queue import App
+
+class Client:
+    def __init__(self, key):
+        self.key = key
+
+class Redacting(logging.Formatter):
+    def format(self, record):
+        return f"{record.getMessage()} {getattr(record.client, 'key', '-')}".replace(secret, "***")
+
+handler = RotatingFileHandler("shop.log")
+handler.addFilter(lambda record: True)
+handler.setFormatter(Redacting())
+logging.getLogger("shop").addHandler(handler)
+app, secret = App(PATH), "unknown"
+
+@app.task(process=True)
+def render():
+    for key in "public", "hunter2":
+        logging.getLogger("shop").warning("called", extra={"client": Client(key)})
+
+if __name__ == "__main__":
+    secret = "hunter2"
+    with app.worker():
+        render.enqueue().result(60)
+"""
+
+
+@pytest.mark.matrix
+def test_objects_attribute_that_only_the_worker_redacts_stays_hidden(path, tmp_path):
+    (tmp_path / "tasks.py").write_text(ATTRIBUTE_SCRIPT.replace("PATH", repr(str(path))))
+    subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
+    assert (tmp_path / "shop.log").read_text().splitlines() == ["called public", "called -"]

@@ -15,7 +15,7 @@ from types import SimpleNamespace
 import pytest
 
 from telha_queue.worker.logs import JsonFormatter, KeyValueFormatter
-from telha_queue.worker.processes.log_formatters import Formatted, describe
+from telha_queue.worker.processes.log_formatters import Formatted, describe, echo_of
 
 
 def holding(value):
@@ -103,18 +103,20 @@ def test_tasks_text_is_used_unless_it_shows_what_the_worker_hides(tmp_path, key,
 
 
 @pytest.mark.parametrize(
-    ("pattern", "text", "line"),
+    ("in_task", "pattern", "text", "line"),
     [
-        ("%(message)s", "public called", "public called"),
-        ("%(message)s", "hunter2 called", "called"),
-        ("%(message).6s", "public context called", "public context called"),
-        ("%(lineno)s", "public 0", "public 0"),
+        (logging.Formatter, "%(message)s", "public called", "public called"),
+        (logging.Formatter, "%(message)s", "hunter2 called", "called"),
+        (Hiding, "%(message)s", "hunter2 called", "hunter2 called"),  # the task has printed it on purpose
+        (logging.Formatter, "%(message).6s", "public called", "public called"),
+        (logging.Formatter, "%(lineno)s", "public 0", "public 0"),
     ],
 )
-def test_tasks_context_is_shown_unless_the_worker_would_hide_it(tmp_path, pattern, text, line):
+def test_tasks_context_is_shown_unless_only_the_worker_would_hide_it(tmp_path, in_task, pattern, text, line):
     handler = RotatingFileHandler(tmp_path / "log", maxBytes=1000)
     handler.setFormatter(formatter := Hiding(pattern))
     record = logging.makeLogRecord({"msg": "called"})
-    Formatted(text, id(formatter), describe(formatter)).emit(handler, record, copy(record))
+    echo = echo_of(in_task(pattern).format, record, text)
+    Formatted(text, id(formatter), describe(formatter), echo=echo).emit(handler, record, copy(record))
     handler.close()
     assert (tmp_path / "log").read_text() == f"{line}\n"

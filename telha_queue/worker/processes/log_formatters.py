@@ -10,6 +10,7 @@ import threading
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from contextvars import Context, ContextVar
+from copy import deepcopy
 from itertools import islice
 from types import FunctionType, ModuleType
 from typing import NamedTuple
@@ -19,8 +20,9 @@ _MAX_PARTS = 2000
 _WORD = re.compile(r"(?a:\w+)|[^\W\x00-\x7f]+")
 """ASCII letters are matched apart from others, which a formatter may escape."""
 _PHRASE = re.compile(r"""(?a)\w[^"'\\\x00-\x1f\x7f-\U0010ffff]*\w""")
-"""Words with the text between them, up to a character that may be escaped. A secret's words may occur elsewhere."""
-_END_MARK = "EndOfText"
+"""Words and what joins them, up to a character that may be escaped. Words alone miss the password of `guest:guest`."""
+_MARK = "TelhaEcho"
+"""Delimits the message in a formatter's output."""
 _MIN_PART_CHARACTERS = 4
 """A shorter word is too often part of another by chance."""
 _STANDARD_FIELDS = {*vars(logging.LogRecord("", 0, "", 0, "", (), None)), "message", "asctime"} - {"stack_info"}
@@ -123,13 +125,17 @@ def _words_of(value: object) -> set[str]:
     return words if text.isascii() else words | {json.dumps(word)[1:-1] for word in words}
 
 
-def _would_hide(own_format: Callable[[logging.LogRecord], str], record: logging.LogRecord, text: str) -> bool:
-    """Whether a formatter would hide a word of the text if the text were the record's message."""
-    with suppress(Exception):  # it may expect another type of message
-        printed = own_format(logging.makeLogRecord(vars(record) | {"msg": f"{text} {_END_MARK}"}))
-        if _END_MARK in printed:  # otherwise it omits or shortens messages
-            return any(word not in printed for word in set(_WORD.findall(text)) - _words_of(printed))
-    return False
+def echo_of(format_record: Callable[[logging.LogRecord], str], as_sent: logging.LogRecord, text: str) -> str | None:
+    """Return a digest of how a text is printed as the record's message, or None if messages are omitted or shortened.
+
+    It differs between two processes if only one of them knows a secret in the text.
+    """
+    with suppress(Exception):  # the formatter may also expect another type of message
+        record = deepcopy(as_sent)  # which the formatter may change
+        record.msg = f"{_MARK} {text} {_MARK}"
+        _before, echo, _after = Context().run(format_record, record).split(_MARK, 2)
+        return hashlib.sha256(repr(echo).encode()).hexdigest()
+    return None
 
 
 class Formatted(NamedTuple):
@@ -140,6 +146,8 @@ class Formatted(NamedTuple):
     formatter_description: str
     extra_words: Sequence[str] = ()
     """See `printed_extra_words`."""
+    echo: str | None = None
+    """The task's result of `echo_of` for the text."""
 
     def emit(self, handler: logging.Handler, record: logging.LogRecord, as_sent: logging.LogRecord) -> None:
         """Call the handler's `emit`, which gets the text from `format`. Requires the handler's lock.
@@ -147,7 +155,7 @@ class Formatted(NamedTuple):
         The text is not used if the formatter has been replaced or changed by now, or if the record differs from
         `as_sent`, as when an overridden `emit` redacts it. Nor is it used if it shows a word of the record that the
         worker's formatter hides, because that formatter may read its secrets from a global. What only the task
-        has, such as the attributes of an object, counts as hidden if that formatter would hide it in a message.
+        has, such as the attributes of an object, is checked with `echo_of`, if the formatter prints whole messages.
         """
         own_format, was_assigned = handler.format, "format" in vars(handler)
         unchanged = vars(as_sent)
@@ -164,7 +172,7 @@ class Formatted(NamedTuple):
                 return self.text
             finally:
                 unchanged = vars(given).copy()  # a rotating handler formats each record twice
-            if own_text == self.text or _would_hide(own_format, given, self.text):
+            if own_text == self.text or (self.echo and self.echo != echo_of(own_format, as_sent, self.text)):
                 return own_text
             texts = str(as_sent.msg), as_sent.exc_text or ""
             words = _words_of([*texts, *self.extra_words]) - _words_of(own_text)

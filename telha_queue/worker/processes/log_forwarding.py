@@ -23,7 +23,7 @@ from uuid import UUID
 
 from telha_queue.worker import root_logger
 from telha_queue.worker.logs import all_loggers, enable_loggers
-from telha_queue.worker.processes.log_formatters import Formatted, printed_extra_words
+from telha_queue.worker.processes.log_formatters import Formatted, echo_of, printed_extra_words
 from telha_queue.worker.processes.log_handlers import (
     HandlerSettings,
     Proxy,
@@ -186,7 +186,9 @@ class _Forwarder(logging.Handler):
 def _proxy(copy: logging.Handler, identity: str, send: Callable[[bytes], None]) -> Proxy:
     def forward(record: logging.LogRecord, formatted: Formatted | None) -> None:
         if formatted is not None:
-            formatted = formatted._replace(extra_words=printed_extra_words(copy, _decode(*_encode(record))))
+            as_sent = _decode(*_encode(record))
+            echo = echo_of(copy.format, as_sent, formatted.text)
+            formatted = formatted._replace(extra_words=printed_extra_words(copy, as_sent), echo=echo)
         send(_message(record, [], identity, formatted))
 
     return Proxy(copy, forward)
