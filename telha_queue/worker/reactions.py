@@ -6,7 +6,8 @@ the reaction if that is due. Both use one idempotency key per death. That key ma
 the transaction also *dismisses* the guard.
 
 A reaction or guard that a full backlog refuses is *postponed*: the same write stores it as rows of application data,
-and postponed.py enqueues it later. follow_ups.py has both forms of these jobs.
+and postponed.py enqueues it later. So is a reaction that is too large to enqueue in a transaction. follow_ups.py has
+both forms of these jobs.
 """
 
 from __future__ import annotations
@@ -114,13 +115,15 @@ def _fail_and_react(queue: Queue, failure: Failure, reaction: Reaction, guard: G
 
 
 def _enqueue_oversized(queue: Queue, reaction: Reaction) -> None:
-    """Replace the rows of a reaction that was postponed for its size. After an error or a crash, postponed.py does."""
+    """Enqueue a reaction that was postponed for its size. After an error or a crash, postponed.py does that."""
     try:
         with queue.transaction() as tx:
             enqueue_with(queue, tx, reaction.scope, [reaction.spec])
             delete_rows(tx, reaction.key)
-    except JobError:
+    except BacklogFull:
         _log_postponement(reaction)
+    except JobError as error:
+        log.warning("job %s: could not enqueue its on_dead job yet: %s", reaction.death.job_id, error)
 
 
 def _write_reaction(
