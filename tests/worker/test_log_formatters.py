@@ -15,7 +15,7 @@ from types import SimpleNamespace
 import pytest
 
 from telha_queue.worker.logs import JsonFormatter, KeyValueFormatter
-from telha_queue.worker.processes.log_formatters import Formatted, describe, echo_of
+from telha_queue.worker.processes.log_formatters import Formatted, describe, hidden_words
 
 
 def holding(value):
@@ -107,6 +107,7 @@ def test_tasks_text_is_used_unless_it_shows_what_the_worker_hides(tmp_path, key,
     [
         (logging.Formatter, "%(message)s", "public called", "public called"),
         (logging.Formatter, "%(message)s", "hunter2 called", "called"),
+        (logging.Formatter, "%(message).12s %(message)s", "hunter2 called", "called called"),
         (Hiding, "%(message)s", "hunter2 called", "hunter2 called"),  # the task has printed it on purpose
         (logging.Formatter, "%(message).6s", "public called", "public called"),
         (logging.Formatter, "%(lineno)s", "public 0", "public 0"),
@@ -116,7 +117,7 @@ def test_tasks_context_is_shown_unless_only_the_worker_would_hide_it(tmp_path, i
     handler = RotatingFileHandler(tmp_path / "log", maxBytes=1000)
     handler.setFormatter(formatter := Hiding(pattern))
     record = logging.makeLogRecord({"msg": "called"})
-    echo = echo_of(in_task(pattern).format, record, text)
-    Formatted(text, id(formatter), describe(formatter), echo=echo).emit(handler, record, copy(record))
+    hidden = hidden_words(in_task(pattern).format, record, text)
+    Formatted(text, id(formatter), describe(formatter), hidden_in_task=hidden).emit(handler, record, copy(record))
     handler.close()
     assert (tmp_path / "log").read_text() == f"{line}\n"

@@ -21,8 +21,8 @@ _WORD = re.compile(r"(?a:\w+)|[^\W\x00-\x7f]+")
 """ASCII letters are matched apart from others, which a formatter may escape."""
 _PHRASE = re.compile(r"""(?a)\w[^"'\\\x00-\x1f\x7f-\U0010ffff]*\w""")
 """Words and what joins them, up to a character that may be escaped. Words alone miss the password of `guest:guest`."""
-_MARK = "TelhaEcho"
-"""Delimits the message in a formatter's output."""
+_MARKED_MESSAGE = re.compile(r"(?is).*TelhaStart(.*?)TelhaEnd")
+"""The last whole message in a formatter's output, which may also have a shortened one."""
 _MIN_PART_CHARACTERS = 4
 """A shorter word is too often part of another by chance."""
 _STANDARD_FIELDS = {*vars(logging.LogRecord("", 0, "", 0, "", (), None)), "message", "asctime"} - {"stack_info"}
@@ -125,17 +125,17 @@ def _words_of(value: object) -> set[str]:
     return words if text.isascii() else words | {json.dumps(word)[1:-1] for word in words}
 
 
-def echo_of(format_record: Callable[[logging.LogRecord], str], as_sent: logging.LogRecord, text: str) -> str | None:
-    """Return a digest of how a text is printed as the record's message, or None if messages are omitted or shortened.
+def hidden_words(format_record: Callable[[logging.LogRecord], str], as_sent: logging.LogRecord, text: str) -> list[str]:
+    """Return the words of a text that a formatter would hide if the text were the record's message.
 
-    It differs between two processes if only one of them knows a secret in the text.
+    Returns none if the formatter raises, or does not print the whole message.
     """
-    with suppress(Exception):  # the formatter may also expect another type of message
+    with suppress(Exception):
         record = deepcopy(as_sent)  # which the formatter may change
-        record.msg = f"{_MARK} {text} {_MARK}"
-        _before, echo, _after = Context().run(format_record, record).split(_MARK, 2)
-        return hashlib.sha256(repr(echo).encode()).hexdigest()
-    return None
+        record.msg = f"TelhaStart {text} TelhaEnd"
+        if printed := _MARKED_MESSAGE.match(Context().run(format_record, record)):  # without the task's variables
+            return [*set(_WORD.findall(text)) - set(_WORD.findall(printed[1]))]
+    return []
 
 
 class Formatted(NamedTuple):
@@ -146,8 +146,8 @@ class Formatted(NamedTuple):
     formatter_description: str
     extra_words: Sequence[str] = ()
     """See `printed_extra_words`."""
-    echo: str | None = None
-    """The task's result of `echo_of` for the text."""
+    hidden_in_task: Sequence[str] = ()
+    """The task's result of `hidden_words` for the text. The task prints these on purpose, outside the message."""
 
     def emit(self, handler: logging.Handler, record: logging.LogRecord, as_sent: logging.LogRecord) -> None:
         """Call the handler's `emit`, which gets the text from `format`. Requires the handler's lock.
@@ -155,7 +155,7 @@ class Formatted(NamedTuple):
         The text is not used if the formatter has been replaced or changed by now, or if the record differs from
         `as_sent`, as when an overridden `emit` redacts it. Nor is it used if it shows a word of the record that the
         worker's formatter hides, because that formatter may read its secrets from a global. What only the task
-        has, such as the attributes of an object, is checked with `echo_of`, if the formatter prints whole messages.
+        has, such as the attributes of an object, is checked only as far as `hidden_words` can tell.
         """
         own_format, was_assigned = handler.format, "format" in vars(handler)
         unchanged = vars(as_sent)
@@ -172,7 +172,7 @@ class Formatted(NamedTuple):
                 return self.text
             finally:
                 unchanged = vars(given).copy()  # a rotating handler formats each record twice
-            if own_text == self.text or (self.echo and self.echo != echo_of(own_format, as_sent, self.text)):
+            if own_text == self.text or set(hidden_words(own_format, as_sent, self.text)) - set(self.hidden_in_task):
                 return own_text
             texts = str(as_sent.msg), as_sent.exc_text or ""
             words = _words_of([*texts, *self.extra_words]) - _words_of(own_text)

@@ -23,7 +23,7 @@ from uuid import UUID
 
 from telha_queue.worker import root_logger
 from telha_queue.worker.logs import all_loggers, enable_loggers
-from telha_queue.worker.processes.log_formatters import Formatted, echo_of, printed_extra_words
+from telha_queue.worker.processes.log_formatters import Formatted, hidden_words, printed_extra_words
 from telha_queue.worker.processes.log_handlers import (
     HandlerSettings,
     Proxy,
@@ -187,8 +187,8 @@ def _proxy(copy: logging.Handler, identity: str, send: Callable[[bytes], None]) 
     def forward(record: logging.LogRecord, formatted: Formatted | None) -> None:
         if formatted is not None:
             as_sent = _decode(*_encode(record))
-            echo = echo_of(copy.format, as_sent, formatted.text)
-            formatted = formatted._replace(extra_words=printed_extra_words(copy, as_sent), echo=echo)
+            hidden = hidden_words(copy.format, as_sent, formatted.text)  # first, as the next call may change the record
+            formatted = formatted._replace(extra_words=printed_extra_words(copy, as_sent), hidden_in_task=hidden)
         send(_message(record, [], identity, formatted))
 
     return Proxy(copy, forward)
