@@ -2,7 +2,6 @@
 
 import logging
 import re
-import sys
 import threading
 from collections import deque
 from contextvars import ContextVar
@@ -15,7 +14,8 @@ from types import SimpleNamespace
 import pytest
 
 from telha_queue.worker.logs import JsonFormatter, KeyValueFormatter
-from telha_queue.worker.processes.log_formatters import Formatted, describe, hidden_words
+from telha_queue.worker.processes.formatter_state import describe
+from telha_queue.worker.processes.log_formatters import Formatted, printed_words
 
 
 def holding(value):
@@ -60,6 +60,9 @@ def test_any_setting_distinguishes_formatters(make):
 class Listing(logging.Formatter):
     secrets = ()
 
+    def format(self, record):
+        return "***" if record.msg in self.secrets else record.msg
+
 
 def test_class_attribute_distinguishes_formatters(monkeypatch):
     before = describe(Listing())
@@ -72,7 +75,7 @@ def test_usual_formatters_can_be_compared(make):
     assert describe(make()) == describe(make()) is not None
 
 
-@pytest.mark.parametrize("value", [sys.__stderr__, list(range(10_000))], ids=["opaque", "large"])
+@pytest.mark.parametrize("value", [memoryview(b""), list(range(10_000))], ids=["opaque", "large"])
 def test_formatter_that_cannot_be_read_whole_has_no_description(value):
     assert describe(holding(value)) is None
 
@@ -97,27 +100,7 @@ def test_tasks_text_is_used_unless_it_shows_what_the_worker_hides(tmp_path, key,
     handler = RotatingFileHandler(tmp_path / "log", maxBytes=1000)
     handler.setFormatter(formatter := Hiding("%(asctime)s %(message)s", "worker"))
     record = logging.makeLogRecord({"msg": f"key={key}"})
-    Formatted(f"task key={key}", id(formatter), describe(formatter)).emit(handler, record, copy(record))
+    words = printed_words(logging.Handler(), copy(record))
+    Formatted(f"task key={key}", id(formatter), describe(formatter), words).emit(handler, record, copy(record))
     handler.close()
     assert ((tmp_path / "log").read_text(), record.asctime) == (f"{line}\n", "worker")
-
-
-@pytest.mark.parametrize(
-    ("in_task", "pattern", "text", "line"),
-    [
-        (logging.Formatter, "%(message)s", "public called", "public called"),
-        (logging.Formatter, "%(message)s", "hunter2 called", "called"),
-        (logging.Formatter, "%(message).12s %(message)s", "hunter2 called", "called called"),
-        (Hiding, "%(message)s", "hunter2 called", "hunter2 called"),  # the task has printed it on purpose
-        (logging.Formatter, "%(message).6s", "public called", "public called"),
-        (logging.Formatter, "%(lineno)s", "public 0", "public 0"),
-    ],
-)
-def test_tasks_context_is_shown_unless_only_the_worker_would_hide_it(tmp_path, in_task, pattern, text, line):
-    handler = RotatingFileHandler(tmp_path / "log", maxBytes=1000)
-    handler.setFormatter(formatter := Hiding(pattern))
-    record = logging.makeLogRecord({"msg": "called"})
-    hidden = hidden_words(in_task(pattern).format, record, text)
-    Formatted(text, id(formatter), describe(formatter), hidden_in_task=hidden).emit(handler, record, copy(record))
-    handler.close()
-    assert (tmp_path / "log").read_text() == f"{line}\n"

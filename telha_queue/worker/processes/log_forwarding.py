@@ -23,7 +23,8 @@ from uuid import UUID
 
 from telha_queue.worker import root_logger
 from telha_queue.worker.logs import all_loggers, enable_loggers
-from telha_queue.worker.processes.log_formatters import Formatted, hidden_words, printed_extra_words
+from telha_queue.worker.processes.formatter_state import describe
+from telha_queue.worker.processes.log_formatters import Formatted, printed_words
 from telha_queue.worker.processes.log_handlers import (
     HandlerSettings,
     Proxy,
@@ -143,9 +144,9 @@ class LogSetup:
         # The worker must call an overridden `handle`, which may redact the record, and that runs the filters there.
         proxy.runs_filters = has_filters and has_same_filters and type(copy).handle is logging.Handler.handle
         has_plain_format = type(copy).format is logging.Handler.format  # an override may read the handler's state
-        is_same = here.formatter_description == in_worker.formatter_description
-        if has_plain_format and here.formatter_description and is_same:
-            proxy.workers_formatter = in_worker.formatter_id, here.formatter_description
+        if proxy.runs_filters and has_plain_format and here.formatter == in_worker.formatter:
+            proxy.workers_formatter_id = in_worker.formatter_id
+            proxy.imported_state = describe(copy.formatter)
         return proxy
 
     def flush(self) -> None:
@@ -186,9 +187,7 @@ class _Forwarder(logging.Handler):
 def _proxy(copy: logging.Handler, identity: str, send: Callable[[bytes], None]) -> Proxy:
     def forward(record: logging.LogRecord, formatted: Formatted | None) -> None:
         if formatted is not None:
-            as_sent = _decode(*_encode(record))
-            hidden = hidden_words(copy.format, as_sent, formatted.text)  # first, as the next call may change the record
-            formatted = formatted._replace(extra_words=printed_extra_words(copy, as_sent), hidden_in_task=hidden)
+            formatted = formatted._replace(words=printed_words(copy, _decode(*_encode(record))))
         send(_message(record, [], identity, formatted))
 
     return Proxy(copy, forward)

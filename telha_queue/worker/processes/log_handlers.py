@@ -13,7 +13,8 @@ from typing import NamedTuple
 
 from telha_queue._internal.platform import IS_LINUX
 from telha_queue.worker.logs import all_loggers
-from telha_queue.worker.processes.log_formatters import Formatted, describe, remember
+from telha_queue.worker.processes.formatter_state import describe
+from telha_queue.worker.processes.log_formatters import Formatted, remember
 from telha_queue.worker.root_logger import level_filters
 
 
@@ -26,13 +27,12 @@ class HandlerSettings(NamedTuple):
     """The number of the application's own filters."""
     formatter: str
     """The name of its type."""
-    formatter_description: str | None
     formatter_id: int
 
     @classmethod
     def of(cls, handler: logging.Handler) -> HandlerSettings:
         ours, formatter = level_filters(handler), handler.formatter
-        of_formatter = type(formatter).__qualname__, describe(formatter), remember(formatter)
+        of_formatter = type(formatter).__qualname__, remember(formatter)
         return cls(int(handler.level), ours, len(handler.filters) - len(ours), *of_formatter)
 
 
@@ -48,8 +48,9 @@ class Proxy(logging.Handler):
         self.copy = copy
         self.filters = copy.filters  # shared, because the import may still add some
         self.runs_filters = False
-        self.workers_formatter: tuple[int, str] | None = None
-        """The id and description of the worker's formatter, if the copy's is the same."""
+        self.workers_formatter_id = 0
+        self.imported_state: set[int] | None = None
+        """The state of the copy's formatter after the import, if it may format for the worker."""
         self._send = send
         self._pid = os.getpid()
 
@@ -69,10 +70,11 @@ class Proxy(logging.Handler):
 
     def _format(self, record: logging.LogRecord) -> Formatted | None:
         """Return None to leave the formatting to the worker."""
-        if self.workers_formatter and not isinstance(self.copy, BufferingHandler):  # which keeps the record
+        if self.imported_state and not isinstance(self.copy, BufferingHandler):  # which keeps the record
             with suppress(Exception):  # the formatter may expect a record as the worker receives it
                 if isinstance(text := self.copy.format(shallow_copy(record)), str):
-                    return Formatted(text, *self.workers_formatter)
+                    state = self.imported_state.union(describe(self.copy.formatter) or ())
+                    return Formatted(text, self.workers_formatter_id, list(state))
         return None
 
 

@@ -1,0 +1,136 @@
+"""A process task's log keeps its context, but never shows what only the worker's formatter knows to redact."""
+
+import subprocess
+import sys
+
+import pytest
+
+SETTINGS = """
+import dataclasses, functools
+
+SECRETS, LAZY, INDIRECT, LAX, STRICT = [], [], [], [], ["hunter2"]
+
+@dataclasses.dataclass(slots=True)
+class Settings:
+    secret: str = "unknown"
+
+    @property
+    def secrets(self):
+        return [self.secret]
+
+class Registry:
+    known = set()
+
+    @classmethod
+    def all(cls):
+        return cls.known
+
+@functools.cache
+def cached():
+    return Settings()
+
+def indirect():
+    return [each for _ in "1" for each in INDIRECT]
+"""
+SCRIPT = """
+import contextvars, logging, os, re, textwrap, threading, time
+from logging.handlers import RotatingFileHandler
+from opentelemetry import trace
+from telha_queue import App
+import settings
+from settings import LAX, STRICT, Registry, Settings, cached, indirect
+
+app, request, local = App("jobs"), contextvars.ContextVar("request", default="-"), threading.local()
+secret, pattern, is_strict, active, config = "unknown", re.compile("unknown"), False, LAX, Settings()
+STARTED, PID, host, current, DYNAMIC = time.time(), os.getpid(), None, None, []
+
+def imported_late():
+    from settings import LAZY
+    return LAZY
+
+def find_host():
+    global host
+    host = host or "host1"
+    return host
+
+class Client:
+    def __init__(self, key):
+        self.key = key
+
+class Redacting(logging.Formatter):
+    def __init__(self, line, secrets):
+        super().__init__()
+        self.line, self.secrets = line, secrets
+
+    def format(self, record):
+        words = [request.get(), getattr(local, "user", "-"), *self.line(record).split()]
+        return " ".join("***" if word in self.secrets() else word for word in words)
+
+LINES = {
+    "message": lambda record: textwrap.fill(record.getMessage(), 7),
+    "extra": lambda record: "called " + record.data["key"],
+    "shortening": lambda record: f"{record.getMessage()[:6]} {getattr(record.client, 'key', 'text')}",
+    "raising": lambda record: "called " + record.client.key,
+}
+HOLDERS = {
+    "global": lambda: [secret],
+    "pattern": lambda: pattern.findall("hunter2"),
+    "flag": lambda: STRICT if is_strict else [],
+    "choice": lambda: active if active in (LAX, STRICT) else [],
+    "object": lambda: config.secrets,
+    "module": lambda: settings.SECRETS,
+    "class": lambda: Registry.all(),
+    "cache": lambda: cached().secrets,
+    "function": indirect,
+    "import": imported_late,
+    "environment": lambda: [os.getenv("SHOP_KEY")],
+    "dynamic": lambda: globals()["dynamic".upper()],
+    "unset": lambda: [STARTED, PID, find_host(), current, app.scope, trace.get_current_span()],
+}
+loggers = []
+for line in LINES:
+    for holder in HOLDERS:
+        handler = RotatingFileHandler(f"{line}-{holder}.log", maxBytes=10**6, backupCount=1)
+        handler.addFilter(bool)
+        handler.setFormatter(Redacting(LINES[line], HOLDERS[holder]))
+        loggers.append(logging.getLogger(f"{line}-{holder}"))
+        loggers[-1].addHandler(handler)
+
+@app.task(process=True)
+def render(key: str):
+    global current
+    request.set("r1")
+    local.user, current = "u7", "render"
+    for logger in loggers:
+        logger.warning("called %s", key, extra={"client": Client(key), "data": {"key": key}, "unprinted": ["r1", 7]})
+
+if __name__ == "__main__":
+    with app.worker(concurrency=1):
+        render.enqueue("public").result(60)
+        secret = config.secret = cached().secret = os.environ["SHOP_KEY"] = "hunter2"
+        pattern, is_strict, active = re.compile("hunter."), True, STRICT
+        for secrets in settings.SECRETS, settings.LAZY, settings.INDIRECT, DYNAMIC:
+            secrets.append(secret)
+        Registry.known.add(secret)
+        render.enqueue(secret).result(60)
+"""
+HOLDERS = "global pattern flag choice object module class cache function import environment"
+FROM_WORKER = {
+    "message": ["- - called ***"],
+    "extra": ["- - called ***"],
+    "shortening": ["- - called text"],
+    "raising": [],
+}
+"""What the worker's formatter makes of the record with the secret."""
+
+
+@pytest.mark.matrix
+def test_task_formats_until_the_worker_sets_something_that_the_formatter_reads(tmp_path):
+    (tmp_path / "settings.py").write_text(SETTINGS)
+    (tmp_path / "tasks.py").write_text(SCRIPT)
+    subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
+    later_lines = {f"{line}-{holder}": FROM_WORKER[line] for line in FROM_WORKER for holder in HOLDERS.split()}
+    later_lines |= {f"{line}-dynamic": FROM_WORKER[line] for line in ("message", "extra")}
+    later_lines |= {f"{line}-unset": ["r1 u7 called hunter2"] for line in FROM_WORKER}
+    written = {name: (tmp_path / f"{name}.log").read_text().splitlines() for name in later_lines}
+    assert written == {name: ["r1 u7 called public", *lines] for name, lines in later_lines.items()}
