@@ -48,8 +48,8 @@ def _measure(options: Options, engine: str, count: int) -> Sample:
         with serving(store.location, store.directory) as (workflows, worker_pid):
             _put_to_sleep(workflows, count)
             processes = _processes(engine, store, worker_pid)
-            pause(0 if options.quick else SETTLE_SECS)
-            if not options.quick:  # the load may have left a flush or compaction running
+            if not options.quick:  # the reaper's next pass may compact the rows that the load has deleted
+                pause(idle_secs + SETTLE_SECS)
                 wait_until_idle(lambda: total(cpu_secs, store.pids()))
             before = {name: total(cpu_secs, pids()) for name, pids in processes.items()}
             pause(idle_secs)
