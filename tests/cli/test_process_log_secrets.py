@@ -102,7 +102,8 @@ def render(key: str):
     request.set("r1")
     local.user, current = "u7", "render"
     for logger in loggers:
-        logger.warning("called %s", key, extra={"client": Client(key), "data": {"key": key}, "unprinted": ["r1", 7]})
+        message = f"called {key}" if logger.name.startswith("message") else "called"
+        logger.warning(message, extra={"client": Client(key), "data": {"key": key}, "unprinted": ["r1", 7]})
 
 if __name__ == "__main__":
     with app.worker(concurrency=1):
@@ -134,3 +135,45 @@ def test_task_formats_until_the_worker_sets_something_that_the_formatter_reads(t
     later_lines |= {f"{line}-unset": ["r1 u7 called hunter2"] for line in FROM_WORKER}
     written = {name: (tmp_path / f"{name}.log").read_text().splitlines() for name in later_lines}
     assert written == {name: ["r1 u7 called public", *lines] for name, lines in later_lines.items()}
+
+
+STRINGS_SCRIPT = """
+import contextvars, logging
+from logging.handlers import RotatingFileHandler
+from telha_queue import App
+
+app, log, request = App("jobs"), logging.getLogger("shop"), contextvars.ContextVar("request", default="-")
+
+class RedactingStrings(logging.Formatter):
+    def format(self, record):
+        for name, value in vars(record).items():
+            if isinstance(value, str):
+                setattr(record, name, value.replace("hunter2", "***"))
+        return " ".join([request.get(), *super().format(record).split()])
+
+handler = RotatingFileHandler("shop.log", maxBytes=10**6, backupCount=1)
+handler.addFilter(bool)
+handler.setFormatter(RedactingStrings("%(message)s %(error)s", defaults={"error": ""}))
+log.addHandler(handler)
+
+@app.task(process=True)
+def render():
+    request.set("r1")
+    for error in OSError("public"), OSError("hunter2"):
+        log.warning("argument %s", error)
+        log.warning("extra", extra={"error": error})
+        log.warning("raised", exc_info=error)
+
+if __name__ == "__main__":
+    with app.worker():
+        render.enqueue().result(60)
+"""
+
+
+@pytest.mark.matrix
+def test_secret_that_is_redacted_only_as_a_string_stays_hidden(tmp_path):
+    (tmp_path / "tasks.py").write_text(STRINGS_SCRIPT)
+    subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
+    texts = "argument", "extra", "raised OSError:"
+    expected = [f"r1 {text} public" for text in texts] + [f"- {text} ***" for text in texts]
+    assert (tmp_path / "shop.log").read_text().splitlines() == expected

@@ -1,6 +1,7 @@
 """A task process formats for the worker only if their formatters are known to be equal."""
 
 import logging
+import os
 import re
 import threading
 from collections import deque
@@ -15,7 +16,7 @@ import pytest
 
 from telha_queue.worker.logs import JsonFormatter, KeyValueFormatter
 from telha_queue.worker.processes.formatter_state import describe
-from telha_queue.worker.processes.log_formatters import Formatted, printed_words
+from telha_queue.worker.processes.log_formatters import Formatted, TaskFormatter
 
 
 def holding(value):
@@ -55,6 +56,41 @@ def test_any_setting_distinguishes_formatters(make):
     first, same, other = (describe(holding(make(text))) for text in "aab")
     assert None not in (first, other)
     assert first == same != other
+
+
+@pytest.mark.parametrize("make", [list, tuple, dict.fromkeys, lambda keys: re.compile("|".join(keys))])
+def test_order_that_may_come_from_a_set_is_ignored(make):
+    assert describe(holding(make("ab"))) == describe(holding(make("ba"))) is not None
+
+
+def test_item_that_becomes_equal_to_another_is_a_change():
+    assert not describe(holding([True, True])) <= describe(holding([True, False]))
+
+
+def test_constant_may_equal_the_workers_pid(monkeypatch):
+    in_task = describe(holding(1))
+    monkeypatch.setattr(os, "getpid", lambda: 1)
+    assert describe(holding(1)) == in_task
+
+
+def test_lazy_object_is_not_created():
+    calls = []
+    lazy = pytest.importorskip("django.utils.functional").SimpleLazyObject(lambda: calls.append("created"))
+    assert describe(holding(lazy))
+    assert not calls
+
+
+class MaskingInPlace(logging.Formatter):
+    def format(self, record):
+        record.calls[0]["token"] = "***"
+        return str(record.calls)
+
+
+def test_formatter_cannot_change_the_tasks_data():
+    handler, calls = logging.Handler(), [{"token": "hunter2"}]
+    handler.setFormatter(MaskingInPlace())
+    formatted = TaskFormatter(handler, 0).format(logging.makeLogRecord({"calls": calls}))
+    assert (formatted.text, calls) == ("[{'token': '***'}]", [{"token": "hunter2"}])
 
 
 class Listing(logging.Formatter):
@@ -100,7 +136,6 @@ def test_tasks_text_is_used_unless_it_shows_what_the_worker_hides(tmp_path, key,
     handler = RotatingFileHandler(tmp_path / "log", maxBytes=1000)
     handler.setFormatter(formatter := Hiding("%(asctime)s %(message)s", "worker"))
     record = logging.makeLogRecord({"msg": f"key={key}"})
-    words = printed_words(logging.Handler(), copy(record))
-    Formatted(f"task key={key}", id(formatter), describe(formatter), words).emit(handler, record, copy(record))
+    Formatted(f"task key={key}", id(formatter), describe(formatter)).emit(handler, record, copy(record))
     handler.close()
     assert ((tmp_path / "log").read_text(), record.asctime) == (f"{line}\n", "worker")

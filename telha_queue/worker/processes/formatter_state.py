@@ -12,18 +12,20 @@ import inspect
 import io
 import logging
 import os
+import re
 import sys
 import threading
 import zlib
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Iterable, Iterator
 from contextvars import ContextVar
+from datetime import datetime
 from functools import cache, lru_cache
 from importlib.util import resolve_name
 from types import CodeType, FunctionType, MappingProxyType, MethodType, ModuleType
 from typing import Any, NamedTuple
 
-_MAX_VALUES = 5000
+_MAX_VALUES = 2000
 """Limits the cost of `describe`, which runs for each record."""
 _SCALAR_TYPES = (type(None), bool, int, str, bytes)
 _PER_PROCESS_TYPES = (
@@ -32,7 +34,8 @@ _PER_PROCESS_TYPES = (
     type(threading.RLock()),
     io.IOBase,
     logging.Filterer,
-    float,  # a clock reading, such as the time of the import
+    float,  # this and the next are clock readings, such as the time of the import
+    datetime,
 )
 """Only the type of these is compared. They hold the task's context, or differ although the program has set nothing."""
 _IMPLICIT_NAMES = {
@@ -74,15 +77,15 @@ class _Walk:
         """The visited classes and modules, each with its attributes that are not yet visited."""
 
     def run(self, formatter: object) -> set[int] | None:
-        checksums = set()
+        facts: Counter[str] = Counter()
         self._pending.append(("formatter", formatter))
         for _ in range(_MAX_VALUES):
             place, value = self._pending.popleft()
-            checksums.add(zlib.crc32(ascii((place, self._visit(place, value))).encode()))
+            facts[ascii((place, self._visit(place, value)))] += 1
             if not self._pending:
                 self._add_named_attributes()
             if not self._pending:
-                return checksums
+                return {zlib.crc32(fact.encode(), index) for fact, count in facts.items() for index in range(count)}
         return None
 
     def _add_named_attributes(self) -> None:
@@ -95,7 +98,7 @@ class _Walk:
         """Return what must be equal in both processes, apart from the value's parts, which are visited later."""
         kind = type(value)  # `isinstance` would ask a proxy for its target's class
         if kind in _SCALAR_TYPES:
-            return "pid" if kind is int and value == os.getpid() else value
+            return "own" if kind is int and value == os.getpid() and place.lower().endswith("pid") else value
         is_definition = issubclass(kind, (type, FunctionType, ModuleType))
         if id(value) in self._visited:
             return _name_of(value) if is_definition else self._visited[id(value)][0]
@@ -130,17 +133,24 @@ class _Walk:
 
 
 def _parts_of_data(value: Any) -> Iterable[tuple[object, object]]:
-    """Return the values that determine `value`, each after its key or position."""
+    """Return the values that determine `value`, each after its key.
+
+    The order of items and of a pattern's characters is ignored. It differs between processes if it comes from a set.
+    """
     kind = type(value)
     if kind in (dict, MappingProxyType, type(os.environ)):
-        return value.items() if all(type(key) is str for key in value) else enumerate(value.items())
+        return value.items() if all(type(key) is str for key in value) else _unordered(value.items())
     if kind in (list, tuple):
-        return enumerate(value)
+        return _unordered(value)
+    if issubclass(kind, (set, frozenset)):
+        return _unordered([kind, getattr(value, "__dict__", None), *value])
+    if kind is re.Pattern:
+        return enumerate([str(sorted(value.pattern)), value.flags])
     is_ours = kind.__module__.startswith("telha_queue.") and not issubclass(kind, logging.Formatter)  # such as an `App`
     if is_ours or issubclass(kind, _PER_PROCESS_TYPES):
         return ()
-    if issubclass(kind, (set, frozenset)):  # whose order differs between processes
-        return enumerate([kind, getattr(value, "__dict__", None), *sorted(value, key=repr)])
+    if hasattr(kind, "_wrapped") and hasattr(kind, "_setup"):  # copying a lazy object of Django would create its target
+        return enumerate([value._wrapped])
     if kind in _PARTS_BY_TYPE:
         return [(name, getattr(value, name)) for name in _PARTS_BY_TYPE[kind]]
     if kind is _CACHED_FUNCTION:  # without parameters, it is the usual way to hold settings
@@ -149,6 +159,10 @@ def _parts_of_data(value: Any) -> Iterable[tuple[object, object]]:
     # As for `copy`: a global's name, or a constructor, its arguments, state and items.
     recipe = copyreg.dispatch_table[kind](value) if kind in copyreg.dispatch_table else value.__reduce_ex__(4)
     return enumerate([recipe] if isinstance(recipe, str) else [[*x] if isinstance(x, Iterator) else x for x in recipe])
+
+
+def _unordered(items: Iterable[object]) -> Iterable[tuple[object, object]]:
+    return (("item", item) for item in items)
 
 
 def _name_of(value: type | FunctionType | ModuleType) -> str:

@@ -1,8 +1,8 @@
 """Lets a handler of the worker write the text that its copy has formatted in a task process.
 
 Only that text has the task's context, but only the worker's formatter has what the program has set since the import,
-such as secrets to redact. The text is therefore used only if both formatters have the same state and hide the same
-words of the record. Otherwise the worker formats the record.
+such as secrets to redact. The text is therefore used only if both formatters have the same state, and it shows no word
+of the record that the worker's formatter hides. Otherwise the worker formats the record.
 """
 
 from __future__ import annotations
@@ -10,11 +10,10 @@ from __future__ import annotations
 import json
 import logging
 import re
-from collections.abc import Sequence
-from contextlib import suppress
-from contextvars import Context
+from collections.abc import Callable, Sequence
+from copy import copy as shallow_copy
 from functools import cache
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from telha_queue.worker.processes.formatter_state import describe
 
@@ -22,8 +21,8 @@ _WORD = re.compile(r"(?a:\w+)|[^\W\x00-\x7f]+")
 """ASCII letters are matched apart from others, which a formatter may escape."""
 _PHRASE = re.compile(r"""(?a)\w[^"'\\\x00-\x1f\x7f-\U0010ffff]*\w""")
 """Words and what joins them, up to a character that may be escaped. Words alone miss the password of `guest:guest`."""
-_MIN_PART_CHARACTERS = 4
-"""A shorter word is too often part of another by chance."""
+_MARKER = "qzxj"
+"""Occurs in no ordinary text, and is short enough for a formatter that shortens its fields."""
 _STANDARD_FIELDS = {*vars(logging.LogRecord("", 0, "", 0, "", (), None)), "message", "asctime"}
 _FIELDS_WITHOUT_SECRETS = _STANDARD_FIELDS - {"msg", "exc_text", "stack_info"}
 _remembered: dict[int, object] = {}
@@ -35,26 +34,43 @@ def remember(formatter: object) -> int:
     return id(formatter)
 
 
-def printed_words(handler: logging.Handler, as_sent: logging.LogRecord) -> list[str]:
-    """Return the words of a record that a handler prints without the task's context variables.
+class TaskFormatter:
+    """Formats records with a task process's copy of a handler. Create it after the import, before any task runs."""
 
-    The worker's formatter gets the same record, so a word that it omits is a secret, wherever it has learned that.
-    """
-    words = _words_of([value for name, value in vars(as_sent).items() if value and name not in _FIELDS_WITHOUT_SECRETS])
-    with suppress(Exception):  # the worker's formatter then fails too
-        text = Context().run(handler.format, as_sent)
-        whole = _words_of(text)
-        return [word for word in words if word in whole or (len(word) >= _MIN_PART_CHARACTERS and word in text)]
-    return []
+    def __init__(self, copy: logging.Handler, workers_formatter_id: int) -> None:
+        self._copy = copy
+        self._workers_formatter_id = workers_formatter_id
+        self._state = describe(copy.formatter)
+        self._described_calls: set[object] = set()
+
+    def format(self, record: logging.LogRecord) -> Formatted | None:
+        """Return None to leave the formatting to the worker."""
+        if self._state is None:
+            return None
+        try:
+            record = shallow_copy(record)
+            vars(record).update(_map_texts(vars(record), str))  # a formatter may mask the task's data in place
+            text = self._copy.format(record)
+        except Exception:  # noqa: BLE001  # the formatter may expect a record as the worker receives it
+            return None
+        # A new kind of record may fill a cache of the formatter, here as in the worker.
+        if (call := (record.name, record.levelno, record.pathname, record.lineno)) not in self._described_calls:
+            self._state.update(describe(self._copy.formatter) or ())
+            self._described_calls.add(call)
+        return Formatted(text, self._workers_formatter_id, list(self._state)) if isinstance(text, str) else None
 
 
-def _words_of(value: object) -> set[str]:
-    """Return the words and phrases in a value, also as JSON escapes them."""
-    if isinstance(value, dict):
-        value = [*value, *value.values()]
-    if isinstance(value, list):
-        return {word for each in value for word in _words_of(each)}
-    text = str(value)
+def _map_texts(value: Any, change: Callable[[str], str]) -> Any:
+    """Return a copy of nested dicts, lists and tuples, with `change` applied to each text in them."""
+    if type(value) in (list, tuple):
+        return type(value)(_map_texts(each, change) for each in value)
+    if type(value) is dict:
+        return {key: _map_texts(each, change) for key, each in value.items()}
+    return change(value) if type(value) is str else value
+
+
+def _words_of(text: str) -> set[str]:
+    """Return the words and phrases of a text, also as JSON escapes them."""
     words = {*_WORD.findall(text), *_PHRASE.findall(text)}
     return words if text.isascii() else words | {json.dumps(word)[1:-1] for word in words}
 
@@ -66,9 +82,7 @@ class Formatted(NamedTuple):
     formatter_id: int
     """From `remember`, for the worker's formatter when the process started."""
     state: Sequence[int]
-    """From `describe`, for the copy after its import and after this record. The task or a cache may have changed it."""
-    words: Sequence[str] = ()
-    """From `printed_words`."""
+    """From `describe`, for the copy after its import and after formatting."""
 
     def emit(self, handler: logging.Handler, record: logging.LogRecord, as_sent: logging.LogRecord) -> None:
         """Call the handler's `emit`, which gets the text from `format`. Requires the handler's lock.
@@ -77,7 +91,13 @@ class Formatted(NamedTuple):
         """
         own_format, was_assigned = handler.format, "format" in vars(handler)
         unchanged = vars(as_sent)
-        has_same_state = cache(lambda: self._has_state_of(handler.formatter))
+
+        @cache  # a rotating handler formats each record twice
+        def may_replace(own_text: str | None) -> bool:
+            state = describe(handler.formatter)
+            if state is None or not state.issubset(self.state):
+                return False
+            return own_text is None or not self._shows_hidden_word(own_text, own_format, as_sent)
 
         def format_record(given: logging.LogRecord) -> str:
             nonlocal unchanged
@@ -86,14 +106,12 @@ class Formatted(NamedTuple):
             try:
                 own_text = own_format(given)  # also sets attributes that `emit` may read, such as `asctime`
             except Exception:  # it may need objects that only the task has
-                if has_same_state():
+                if may_replace(None):
                     return self.text
                 raise
             finally:
-                unchanged = vars(given).copy()  # a rotating handler formats each record twice
-            if own_text == self.text or self._shows_more_than(own_text) or not has_same_state():
-                return own_text
-            return self.text
+                unchanged = vars(given).copy()
+            return self.text if own_text != self.text and may_replace(own_text) else own_text
 
         vars(handler)["format"] = format_record
         try:
@@ -104,10 +122,26 @@ class Formatted(NamedTuple):
             else:
                 del vars(handler)["format"]
 
-    def _has_state_of(self, formatter: object) -> bool:
-        state = describe(formatter)
-        return state is not None and state.issubset(self.state)
+    def _shows_hidden_word(
+        self, own_text: str, own_format: Callable[[logging.LogRecord], str], as_sent: logging.LogRecord
+    ) -> bool:
+        """Whether the text has a word that the worker's formatter omits from a field that it prints.
 
-    def _shows_more_than(self, own_text: str) -> bool:
-        """Whether the text has a word of the record that the worker's formatter hides."""
-        return any(word in self.text and word not in own_text for word in set(self.words) - _words_of(own_text))
+        Equal formatters can differ in that: one may redact only strings, and the worker gets every object as a string.
+        A field that is not printed may repeat the task's context, so a marker in its place tells the two apart.
+        """
+        own_words = _words_of(own_text)
+
+        def mark(text: str) -> str:
+            is_omitted = any(word in self.text and word not in own_text for word in _words_of(text) - own_words)
+            return _MARKER if is_omitted else text
+
+        fields = {name: value for name, value in vars(as_sent).items() if name not in _FIELDS_WITHOUT_SECRETS}
+        if isinstance(as_sent.msg, dict):
+            fields["msg"] = dict(as_sent.msg)  # it arrives as a subclass
+        if (marked := _map_texts(fields, mark)) == fields:
+            return False
+        try:
+            return _MARKER in own_format(logging.makeLogRecord(vars(as_sent) | marked)).lower()
+        except Exception:  # noqa: BLE001  # it has read a marked field
+            return True

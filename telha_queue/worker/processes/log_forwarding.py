@@ -18,13 +18,13 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
 from functools import partial
+from logging.handlers import BufferingHandler
 from typing import Any
 from uuid import UUID
 
 from telha_queue.worker import root_logger
 from telha_queue.worker.logs import all_loggers, enable_loggers
-from telha_queue.worker.processes.formatter_state import describe
-from telha_queue.worker.processes.log_formatters import Formatted, printed_words
+from telha_queue.worker.processes.log_formatters import Formatted, TaskFormatter
 from telha_queue.worker.processes.log_handlers import (
     HandlerSettings,
     Proxy,
@@ -144,9 +144,9 @@ class LogSetup:
         # The worker must call an overridden `handle`, which may redact the record, and that runs the filters there.
         proxy.runs_filters = has_filters and has_same_filters and type(copy).handle is logging.Handler.handle
         has_plain_format = type(copy).format is logging.Handler.format  # an override may read the handler's state
-        if proxy.runs_filters and has_plain_format and here.formatter == in_worker.formatter:
-            proxy.workers_formatter_id = in_worker.formatter_id
-            proxy.imported_state = describe(copy.formatter)
+        keeps_record = isinstance(copy, BufferingHandler)
+        if proxy.runs_filters and has_plain_format and not keeps_record:
+            proxy.task_formatter = TaskFormatter(copy, in_worker.formatter_id)
         return proxy
 
     def flush(self) -> None:
@@ -185,12 +185,7 @@ class _Forwarder(logging.Handler):
 
 
 def _proxy(copy: logging.Handler, identity: str, send: Callable[[bytes], None]) -> Proxy:
-    def forward(record: logging.LogRecord, formatted: Formatted | None) -> None:
-        if formatted is not None:
-            formatted = formatted._replace(words=printed_words(copy, _decode(*_encode(record))))
-        send(_message(record, [], identity, formatted))
-
-    return Proxy(copy, forward)
+    return Proxy(copy, lambda record, formatted: send(_message(record, [], identity, formatted)))
 
 
 def _message(

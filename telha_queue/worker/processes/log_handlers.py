@@ -6,15 +6,12 @@ import io
 import logging
 import os
 from collections.abc import Callable, Iterator
-from contextlib import suppress
-from copy import copy as shallow_copy
 from logging.handlers import BaseRotatingHandler, BufferingHandler, QueueHandler
 from typing import NamedTuple
 
 from telha_queue._internal.platform import IS_LINUX
 from telha_queue.worker.logs import all_loggers
-from telha_queue.worker.processes.formatter_state import describe
-from telha_queue.worker.processes.log_formatters import Formatted, remember
+from telha_queue.worker.processes.log_formatters import Formatted, TaskFormatter, remember
 from telha_queue.worker.root_logger import level_filters
 
 
@@ -48,9 +45,8 @@ class Proxy(logging.Handler):
         self.copy = copy
         self.filters = copy.filters  # shared, because the import may still add some
         self.runs_filters = False
-        self.workers_formatter_id = 0
-        self.imported_state: set[int] | None = None
-        """The state of the copy's formatter after the import, if it may format for the worker."""
+        self.task_formatter: TaskFormatter | None = None
+        """None if the worker formats every record."""
         self._send = send
         self._pid = os.getpid()
 
@@ -64,18 +60,9 @@ class Proxy(logging.Handler):
 
     def emit(self, record: logging.LogRecord) -> None:
         try:
-            self._send(record, self._format(record))
+            self._send(record, self.task_formatter.format(record) if self.task_formatter else None)
         except Exception:  # noqa: BLE001  # a logging error must not fail the job
             self.handleError(record)
-
-    def _format(self, record: logging.LogRecord) -> Formatted | None:
-        """Return None to leave the formatting to the worker."""
-        if self.imported_state and not isinstance(self.copy, BufferingHandler):  # which keeps the record
-            with suppress(Exception):  # the formatter may expect a record as the worker receives it
-                if isinstance(text := self.copy.format(shallow_copy(record)), str):
-                    state = self.imported_state.union(describe(self.copy.formatter) or ())
-                    return Formatted(text, self.workers_formatter_id, list(state))
-        return None
 
 
 def unwrap(handler: logging.Handler) -> logging.Handler:
