@@ -3,8 +3,10 @@
 import logging
 import os
 import re
+import runpy
+import sys
 import threading
-from collections import deque
+from collections import OrderedDict, defaultdict, deque
 from contextvars import ContextVar
 from copy import copy
 from functools import partial
@@ -38,6 +40,7 @@ SETTINGS = {
     "pattern": lambda text: re.compile("x" * 300 + text),
     "method": lambda text: re.compile(text).sub,
     "number": ord,
+    "float": lambda text: ord(text) / 4,
     "bytes": str.encode,
     "nested": lambda text: [[[[{"key": (text,)}]]]],
     "deque": deque,
@@ -80,17 +83,27 @@ def test_lazy_object_is_not_created():
     assert not calls
 
 
+@pytest.mark.skipif(sys.version_info < (3, 15), reason="needs lazy imports")
+def test_lazy_import_equals_its_target(tmp_path):
+    (tmp_path / "lines.py").write_text("lazy from string import digits\ndef read(): return digits")
+    read = runpy.run_path(str(tmp_path / "lines.py"))["read"]
+    unresolved = describe(read)
+    read()
+    assert unresolved == describe(read) is not None
+
+
 class MaskingInPlace(logging.Formatter):
     def format(self, record):
         record.calls[0]["token"] = "***"
         return str(record.calls)
 
 
-def test_formatter_cannot_change_the_tasks_data():
-    handler, calls = logging.Handler(), [{"token": "hunter2"}]
+@pytest.mark.parametrize("kind", [dict, OrderedDict, defaultdict])
+def test_formatter_cannot_change_the_tasks_dicts(kind):
+    handler, calls = logging.Handler(), [kind(token="hunter2")]
     handler.setFormatter(MaskingInPlace())
     formatted = TaskFormatter(handler, 0).format(logging.makeLogRecord({"calls": calls}))
-    assert (formatted.text, calls) == ("[{'token': '***'}]", [{"token": "hunter2"}])
+    assert (formatted.text, calls) == (str([kind(token="***")]), [{"token": "hunter2"}])
 
 
 class Listing(logging.Formatter):
@@ -116,7 +129,7 @@ def test_formatter_that_cannot_be_read_whole_has_no_description(value):
     assert describe(holding(value)) is None
 
 
-SECRETS = "hunter2", "山田", "shop-prod"
+SECRETS = "hunter2", "山田", "shop-prod", "ask", "2468"
 
 
 class Hiding(logging.Formatter):
@@ -139,3 +152,13 @@ def test_tasks_text_is_used_unless_it_shows_what_the_worker_hides(tmp_path, key,
     Formatted(f"task key={key}", id(formatter), describe(formatter)).emit(handler, record, copy(record))
     handler.close()
     assert ((tmp_path / "log").read_text(), record.asctime) == (f"{line}\n", "worker")
+
+
+@pytest.mark.parametrize(("key", "text", "line"), [("ask", "task ***", "task ***"), (2468, "task 2468", "***")])
+def test_hidden_field_counts_only_if_the_task_shows_it(tmp_path, key, text, line):
+    handler = RotatingFileHandler(tmp_path / "log")
+    handler.setFormatter(formatter := Hiding("%(key)s"))
+    record = logging.makeLogRecord({"key": key})
+    Formatted(text, id(formatter), describe(formatter)).emit(handler, record, copy(record))
+    handler.close()
+    assert (tmp_path / "log").read_text() == f"{line}\n"

@@ -15,6 +15,7 @@ import os
 import re
 import sys
 import threading
+import types
 import zlib
 from collections import Counter, deque
 from collections.abc import Iterable, Iterator
@@ -27,15 +28,14 @@ from typing import Any, NamedTuple
 
 _MAX_VALUES = 2000
 """Limits the cost of `describe`, which runs for each record."""
-_SCALAR_TYPES = (type(None), bool, int, str, bytes)
+_SCALAR_TYPES = (type(None), bool, int, float, str, bytes)
 _PER_PROCESS_TYPES = (
     threading.local,
     type(threading.Lock()),
     type(threading.RLock()),
     io.IOBase,
     logging.Filterer,
-    float,  # this and the next are clock readings, such as the time of the import
-    datetime,
+    datetime,  # such as the time of the import
 )
 """Only the type of these is compared. They hold the task's context, or differ although the program has set nothing."""
 _IMPLICIT_NAMES = {
@@ -54,6 +54,7 @@ _PARTS_BY_TYPE = {
 }
 """The attributes that determine a value for which `copy` has no full recipe."""
 _CACHED_FUNCTION: type = type(cache(len))
+_LAZY_IMPORT = getattr(types, "LazyImportType", None)
 
 
 def describe(formatter: object) -> set[int] | None:
@@ -70,7 +71,7 @@ class _Walk:
     def __init__(self) -> None:
         self._pending: deque[tuple[str, object]] = deque()
         self._visited: dict[int, tuple[str, object]] = {}
-        """By id, each value after its first place. It is kept so that no later value has the same id."""
+        """By id, each value's first place, and the value. That is kept so that no later value has the same id."""
         self._names = set(_IMPLICIT_NAMES)
         """The attributes that the visited code may read, of any class or module."""
         self._namespaces: list[tuple[type | ModuleType, set[str]]] = []
@@ -84,7 +85,7 @@ class _Walk:
             facts[ascii((place, self._visit(place, value)))] += 1
             if not self._pending:
                 self._add_named_attributes()
-            if not self._pending:
+            if not self._pending:  # the index gives each of a list's equal items its own checksum
                 return {zlib.crc32(fact.encode(), index) for fact, count in facts.items() for index in range(count)}
         return None
 
@@ -98,7 +99,9 @@ class _Walk:
         """Return what must be equal in both processes, apart from the value's parts, which are visited later."""
         kind = type(value)  # `isinstance` would ask a proxy for its target's class
         if kind in _SCALAR_TYPES:
-            return "own" if kind is int and value == os.getpid() and place.lower().endswith("pid") else value
+            return kind.__name__ if _is_per_process_number(place, value) else value
+        if kind is _LAZY_IMPORT:  # which only one of the processes may have resolved
+            return self._visit(place, value.resolve())
         is_definition = issubclass(kind, (type, FunctionType, ModuleType))
         if id(value) in self._visited:
             return _name_of(value) if is_definition else self._visited[id(value)][0]
@@ -126,14 +129,22 @@ class _Walk:
         self._names |= names.attributes
         self._pending.extend((f"{module}.{name}", variables[name]) for name in names.variables if name in variables)
         for name in names.imports:
-            if imported := sys.modules.get(resolve_name(name, variables.get("__package__"))):
+            imported = sys.modules.get(resolve_name(name, variables.get("__package__")))
+            if imported and not _is_skipped(name):
                 self._pending.append((name, imported))
         if names.attributes & {"environ", "getenv"}:
             self._pending.append(("os.environ", os.environ))
 
 
+def _is_per_process_number(place: str, value: object) -> bool:
+    """Whether it is a clock reading, which is larger or more precise than a setting, or the process's id."""
+    if type(value) is float:
+        return value > 1e9 or value != round(value, 3)
+    return value == os.getpid() and place.lower().endswith("pid")  # in a container, the id equals any setting of 1
+
+
 def _parts_of_data(value: Any) -> Iterable[tuple[object, object]]:
-    """Return the values that determine `value`, each after its key.
+    """Return the parts that determine `value`, as pairs of a key and a part.
 
     The order of items and of a pattern's characters is ignored. It differs between processes if it comes from a set.
     """

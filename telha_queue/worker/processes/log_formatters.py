@@ -2,7 +2,8 @@
 
 Only that text has the task's context, but only the worker's formatter has what the program has set since the import,
 such as secrets to redact. The text is therefore used only if both formatters have the same state, and it shows no word
-of the record that the worker's formatter hides. Otherwise the worker formats the record.
+of the record that the worker's formatter hides. Otherwise the worker formats the record. If its formatter raises, as
+one that needs the task's objects does, the state alone decides.
 """
 
 from __future__ import annotations
@@ -10,6 +11,7 @@ from __future__ import annotations
 import json
 import logging
 import re
+from collections import OrderedDict, defaultdict
 from collections.abc import Callable, Sequence
 from copy import copy as shallow_copy
 from functools import cache
@@ -21,6 +23,8 @@ _WORD = re.compile(r"(?a:\w+)|[^\W\x00-\x7f]+")
 """ASCII letters are matched apart from others, which a formatter may escape."""
 _PHRASE = re.compile(r"""(?a)\w[^"'\\\x00-\x1f\x7f-\U0010ffff]*\w""")
 """Words and what joins them, up to a character that may be escaped. Words alone miss the password of `guest:guest`."""
+_MIN_PART_CHARACTERS = 4
+"""A shorter word is too often part of another by chance."""
 _MARKER = "qzxj"
 """Occurs in no ordinary text, and is short enough for a formatter that shortens its fields."""
 _STANDARD_FIELDS = {*vars(logging.LogRecord("", 0, "", 0, "", (), None)), "message", "asctime"}
@@ -49,7 +53,7 @@ class TaskFormatter:
             return None
         try:
             record = shallow_copy(record)
-            vars(record).update(_map_texts(vars(record), str))  # a formatter may mask the task's data in place
+            vars(record).update(_copy_containers(vars(record)))  # a formatter may mask the task's data in place
             text = self._copy.format(record)
         except Exception:  # noqa: BLE001  # the formatter may expect a record as the worker receives it
             return None
@@ -60,13 +64,13 @@ class TaskFormatter:
         return Formatted(text, self._workers_formatter_id, list(self._state)) if isinstance(text, str) else None
 
 
-def _map_texts(value: Any, change: Callable[[str], str]) -> Any:
-    """Return a copy of nested dicts, lists and tuples, with `change` applied to each text in them."""
+def _copy_containers(value: Any, change: Callable[[object], object] = lambda item: item) -> Any:
+    """Return a copy of nested dicts, lists and tuples, with `change` applied to every other value in them."""
     if type(value) in (list, tuple):
-        return type(value)(_map_texts(each, change) for each in value)
-    if type(value) is dict:
-        return {key: _map_texts(each, change) for key, each in value.items()}
-    return change(value) if type(value) is str else value
+        return type(value)(_copy_containers(each, change) for each in value)
+    if type(value) in (dict, defaultdict, OrderedDict):
+        return value | {key: _copy_containers(each, change) for key, each in value.items()}
+    return change(value)
 
 
 def _words_of(text: str) -> set[str]:
@@ -89,59 +93,65 @@ class Formatted(NamedTuple):
 
         The text is not used for a record that differs from `as_sent`, as when an overridden `emit` redacts it.
         """
-        own_format, was_assigned = handler.format, "format" in vars(handler)
+        worker_format, was_assigned = handler.format, "format" in vars(handler)
         unchanged = vars(as_sent)
 
         @cache  # a rotating handler formats each record twice
-        def may_replace(own_text: str | None) -> bool:
+        def may_replace(worker_text: str | None) -> bool:
+            """Whether to write the task's text. `worker_text` is None if the worker's formatter has raised."""
             state = describe(handler.formatter)
             if state is None or not state.issubset(self.state):
                 return False
-            return own_text is None or not self._shows_hidden_word(own_text, own_format, as_sent)
+            return worker_text is None or not self._shows_hidden_word(worker_text, worker_format, as_sent)
 
         def format_record(given: logging.LogRecord) -> str:
             nonlocal unchanged
             if id(handler.formatter) != self.formatter_id or vars(given) != unchanged:
-                return own_format(given)
+                return worker_format(given)
             try:
-                own_text = own_format(given)  # also sets attributes that `emit` may read, such as `asctime`
+                worker_text = worker_format(given)  # also sets attributes that `emit` may read, such as `asctime`
             except Exception:  # it may need objects that only the task has
                 if may_replace(None):
                     return self.text
                 raise
             finally:
                 unchanged = vars(given).copy()
-            return self.text if own_text != self.text and may_replace(own_text) else own_text
+            return self.text if worker_text != self.text and may_replace(worker_text) else worker_text
 
         vars(handler)["format"] = format_record
         try:
             handler.emit(record)
         finally:
             if was_assigned:
-                vars(handler)["format"] = own_format
+                vars(handler)["format"] = worker_format
             else:
                 del vars(handler)["format"]
 
     def _shows_hidden_word(
-        self, own_text: str, own_format: Callable[[logging.LogRecord], str], as_sent: logging.LogRecord
+        self, worker_text: str, worker_format: Callable[[logging.LogRecord], str], as_sent: logging.LogRecord
     ) -> bool:
         """Whether the text has a word that the worker's formatter omits from a field that it prints.
 
         Equal formatters can differ in that: one may redact only strings, and the worker gets every object as a string.
-        A field that is not printed may repeat the task's context, so a marker in its place tells the two apart.
+        A field that is not printed may repeat the task's context. A marker in its place shows whether it is printed.
         """
-        own_words = _words_of(own_text)
+        worker_words, task_words = _words_of(worker_text), _words_of(self.text)
 
-        def mark(text: str) -> str:
-            is_omitted = any(word in self.text and word not in own_text for word in _words_of(text) - own_words)
-            return _MARKER if is_omitted else text
+        def is_only_in_task(word: str) -> bool:
+            if len(word) < _MIN_PART_CHARACTERS:
+                return word in task_words and word not in worker_text
+            return word in self.text and word not in worker_text
+
+        def mark(value: object) -> object:
+            words = _words_of(str(value)) - worker_words if type(value) in (str, int) else ()
+            return _MARKER if any(map(is_only_in_task, words)) else value
 
         fields = {name: value for name, value in vars(as_sent).items() if name not in _FIELDS_WITHOUT_SECRETS}
         if isinstance(as_sent.msg, dict):
             fields["msg"] = dict(as_sent.msg)  # it arrives as a subclass
-        if (marked := _map_texts(fields, mark)) == fields:
+        if (marked := _copy_containers(fields, mark)) == fields:
             return False
         try:
-            return _MARKER in own_format(logging.makeLogRecord(vars(as_sent) | marked)).lower()
+            return _MARKER in worker_format(logging.makeLogRecord(vars(as_sent) | marked)).lower()
         except Exception:  # noqa: BLE001  # it has read a marked field
             return True

@@ -2,9 +2,9 @@
 
 The process sends its records to the worker. It also imports the application, and so may have copies of the worker's
 handlers. A copy runs here, because it sees the record's original objects and context; the worker then skips its own.
-Rotating, truncating, buffering and queue handlers run in the worker, but their filters run here, and so does the
-formatter of one with filters. A handler also runs in the worker if the program has given it more filters or another
-type of formatter there.
+Rotating, truncating, buffering and queue handlers run in the worker, but their filters run here. The formatter of one
+with filters may too, as log_formatters.py describes. A handler also runs in the worker if the program has given it more
+filters or another type of formatter there.
 """
 
 from __future__ import annotations
