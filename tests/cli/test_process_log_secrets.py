@@ -42,7 +42,7 @@ from settings import LAX, STRICT, Registry, Settings, cached, indirect
 
 app, request, local = App("jobs"), contextvars.ContextVar("request", default="-"), threading.local()
 secret, pattern, is_strict, active, config = "unknown", re.compile("unknown"), False, LAX, Settings()
-STARTED, PID, host, current, DYNAMIC = time.time(), os.getpid(), None, None, []
+STARTED, PID, host, current, DYNAMIC = (time.time(), time.monotonic()), os.getpid(), None, None, []
 
 def imported_late():
     from settings import LAZY

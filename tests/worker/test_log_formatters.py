@@ -85,7 +85,7 @@ def test_lazy_object_is_not_created():
 
 @pytest.mark.skipif(sys.version_info < (3, 15), reason="needs lazy imports")
 def test_lazy_import_equals_its_target(tmp_path):
-    (tmp_path / "lines.py").write_text("lazy from string import digits\ndef read(): return digits")
+    (tmp_path / "lines.py").write_text("lazy import string\ndef read(): return string.digits")
     read = runpy.run_path(str(tmp_path / "lines.py"))["read"]
     unresolved = describe(read)
     read()
@@ -154,7 +154,15 @@ def test_tasks_text_is_used_unless_it_shows_what_the_worker_hides(tmp_path, key,
     assert ((tmp_path / "log").read_text(), record.asctime) == (f"{line}\n", "worker")
 
 
-@pytest.mark.parametrize(("key", "text", "line"), [("ask", "task ***", "task ***"), (2468, "task 2468", "***")])
+@pytest.mark.parametrize(
+    ("key", "text", "line"),
+    [
+        ("ask", "task ***", "task ***"),  # only by chance is the secret a part of "task"
+        ("ask", "task \x1b[35mask", "***"),
+        ("山田", "task 山田様", "***"),
+        (2468, "task 2468", "***"),
+    ],
+)
 def test_hidden_field_counts_only_if_the_task_shows_it(tmp_path, key, text, line):
     handler = RotatingFileHandler(tmp_path / "log")
     handler.setFormatter(formatter := Hiding("%(key)s"))

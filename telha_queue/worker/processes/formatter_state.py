@@ -130,7 +130,7 @@ class _Walk:
         self._pending.extend((f"{module}.{name}", variables[name]) for name in names.variables if name in variables)
         for name in names.imports:
             imported = sys.modules.get(resolve_name(name, variables.get("__package__")))
-            if imported and not _is_skipped(name):
+            if imported and not _is_skipped(name):  # only the worker may have loaded a skipped one
                 self._pending.append((name, imported))
         if names.attributes & {"environ", "getenv"}:
             self._pending.append(("os.environ", os.environ))
@@ -140,7 +140,8 @@ def _is_per_process_number(place: str, value: object) -> bool:
     """Whether it is a clock reading, which is larger or more precise than a setting, or the process's id."""
     if type(value) is float:
         return value > 1e9 or value != round(value, 3)
-    return value == os.getpid() and place.lower().endswith("pid")  # in a container, the id equals any setting of 1
+    # The name matters too, because a container's process id is 1, like many settings.
+    return type(value) is int and value == os.getpid() and place.lower().endswith("pid")
 
 
 def _parts_of_data(value: Any) -> Iterable[tuple[object, object]]:

@@ -23,10 +23,11 @@ _WORD = re.compile(r"(?a:\w+)|[^\W\x00-\x7f]+")
 """ASCII letters are matched apart from others, which a formatter may escape."""
 _PHRASE = re.compile(r"""(?a)\w[^"'\\\x00-\x1f\x7f-\U0010ffff]*\w""")
 """Words and what joins them, up to a character that may be escaped. Words alone miss the password of `guest:guest`."""
-_MIN_PART_CHARACTERS = 4
-"""A shorter word is too often part of another by chance."""
-_MARKER = "qzxj"
-"""Occurs in no ordinary text, and is short enough for a formatter that shortens its fields."""
+_COLOR = re.compile(r"\x1b\[[0-9;]*m")
+_MIN_SUBSTRING_LENGTH = 4
+"""A shorter ASCII word is too often part of another by chance."""
+_MARKERS: dict[type, object] = {str: "qzxj", int: 7391537}
+"""By type, a value that is rare in ordinary text, and short enough for a formatter that shortens its fields."""
 _STANDARD_FIELDS = {*vars(logging.LogRecord("", 0, "", 0, "", (), None)), "message", "asctime"}
 _FIELDS_WITHOUT_SECRETS = _STANDARD_FIELDS - {"msg", "exc_text", "stack_info"}
 _remembered: dict[int, object] = {}
@@ -68,7 +69,7 @@ def _copy_containers(value: Any, change: Callable[[object], object] = lambda ite
     """Return a copy of nested dicts, lists and tuples, with `change` applied to every other value in them."""
     if type(value) in (list, tuple):
         return type(value)(_copy_containers(each, change) for each in value)
-    if type(value) in (dict, defaultdict, OrderedDict):
+    if type(value) in (dict, defaultdict, OrderedDict):  # `|` keeps the type and any `default_factory`
         return value | {key: _copy_containers(each, change) for key, each in value.items()}
     return change(value)
 
@@ -135,16 +136,15 @@ class Formatted(NamedTuple):
         Equal formatters can differ in that: one may redact only strings, and the worker gets every object as a string.
         A field that is not printed may repeat the task's context. A marker in its place shows whether it is printed.
         """
-        worker_words, task_words = _words_of(worker_text), _words_of(self.text)
+        worker_words, task_words = _words_of(worker_text), _words_of(_COLOR.sub(" ", self.text))
 
         def is_only_in_task(word: str) -> bool:
-            if len(word) < _MIN_PART_CHARACTERS:
-                return word in task_words and word not in worker_text
-            return word in self.text and word not in worker_text
+            is_short = word.isascii() and len(word) < _MIN_SUBSTRING_LENGTH
+            return word in (task_words if is_short else self.text) and word not in worker_text
 
         def mark(value: object) -> object:
-            words = _words_of(str(value)) - worker_words if type(value) in (str, int) else ()
-            return _MARKER if any(map(is_only_in_task, words)) else value
+            words = _words_of(str(value)) - worker_words if type(value) in _MARKERS else ()
+            return _MARKERS[type(value)] if any(map(is_only_in_task, words)) else value
 
         fields = {name: value for name, value in vars(as_sent).items() if name not in _FIELDS_WITHOUT_SECRETS}
         if isinstance(as_sent.msg, dict):
@@ -152,6 +152,7 @@ class Formatted(NamedTuple):
         if (marked := _copy_containers(fields, mark)) == fields:
             return False
         try:
-            return _MARKER in worker_format(logging.makeLogRecord(vars(as_sent) | marked)).lower()
+            printed = worker_format(logging.makeLogRecord(vars(as_sent) | marked)).lower()
         except Exception:  # noqa: BLE001  # it has read a marked field
             return True
+        return any(str(marker) in printed for marker in _MARKERS.values())
