@@ -6,6 +6,7 @@ import re
 import runpy
 import sys
 import threading
+import weakref
 from collections import OrderedDict, defaultdict, deque
 from contextvars import ContextVar
 from copy import copy
@@ -41,6 +42,8 @@ SETTINGS = {
     "method": lambda text: re.compile(text).sub,
     "number": ord,
     "float": lambda text: ord(text) / 4,
+    "view": lambda text: {text: 1}.keys(),
+    "weak": lambda text: weakref.ref({"a": int, "b": str}[text]),
     "bytes": str.encode,
     "nested": lambda text: [[[[{"key": (text,)}]]]],
     "deque": deque,
@@ -170,3 +173,12 @@ def test_hidden_field_counts_only_if_the_task_shows_it(tmp_path, key, text, line
     Formatted(text, id(formatter), describe(formatter)).emit(handler, record, copy(record))
     handler.close()
     assert (tmp_path / "log").read_text() == f"{line}\n"
+
+
+def test_context_may_repeat_a_number_that_the_formatter_converts(tmp_path):
+    handler = RotatingFileHandler(tmp_path / "log")
+    handler.setFormatter(formatter := logging.Formatter("%(flags)x"))
+    record = logging.makeLogRecord({"flags": 255})
+    Formatted("page=255 ff", id(formatter), describe(formatter)).emit(handler, record, copy(record))
+    handler.close()
+    assert (tmp_path / "log").read_text() == "page=255 ff\n"

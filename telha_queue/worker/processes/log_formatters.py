@@ -24,10 +24,11 @@ _WORD = re.compile(r"(?a:\w+)|[^\W\x00-\x7f]+")
 _PHRASE = re.compile(r"""(?a)\w[^"'\\\x00-\x1f\x7f-\U0010ffff]*\w""")
 """Words and what joins them, up to a character that may be escaped. Words alone miss the password of `guest:guest`."""
 _COLOR = re.compile(r"\x1b\[[0-9;]*m")
+"""Its last characters would join the following word."""
 _MIN_SUBSTRING_LENGTH = 4
-"""A shorter ASCII word is too often part of another by chance."""
+"""A shorter ASCII word is too often part of another by chance. Other scripts may not separate their words."""
 _MARKERS: dict[type, object] = {str: "qzxj", int: 7391537}
-"""By type, a value that is rare in ordinary text, and short enough for a formatter that shortens its fields."""
+"""By type, a value that is rare in ordinary text. The string is short, because a formatter may cut its fields."""
 _STANDARD_FIELDS = {*vars(logging.LogRecord("", 0, "", 0, "", (), None)), "message", "asctime"}
 _FIELDS_WITHOUT_SECRETS = _STANDARD_FIELDS - {"msg", "exc_text", "stack_info"}
 _remembered: dict[int, object] = {}
