@@ -6,7 +6,6 @@ import re
 import runpy
 import sys
 import threading
-import weakref
 from collections import OrderedDict, defaultdict, deque
 from contextvars import ContextVar
 from copy import copy
@@ -43,7 +42,6 @@ SETTINGS = {
     "number": ord,
     "float": lambda text: ord(text) / 4,
     "view": lambda text: {text: 1}.keys(),
-    "weak": lambda text: weakref.ref({"a": int, "b": str}[text]),
     "bytes": str.encode,
     "nested": lambda text: [[[[{"key": (text,)}]]]],
     "deque": deque,

@@ -16,10 +16,9 @@ import re
 import sys
 import threading
 import types
-import weakref
 import zlib
 from collections import Counter, deque
-from collections.abc import Iterable, Iterator, MappingView
+from collections.abc import Iterable, Iterator, KeysView, ValuesView
 from contextvars import ContextVar
 from datetime import datetime
 from functools import cache, lru_cache
@@ -153,12 +152,10 @@ def _parts_of_data(value: Any) -> Iterable[tuple[object, object]]:
     kind = type(value)
     if kind in (dict, MappingProxyType, type(os.environ)):
         return value.items() if all(type(key) is str for key in value) else _unordered(value.items())
-    if kind in (list, tuple) or issubclass(kind, MappingView):
+    if kind in (list, tuple) or issubclass(kind, (KeysView, ValuesView)):
         return _unordered(value)
     if issubclass(kind, (set, frozenset)):
         return _unordered([kind, getattr(value, "__dict__", None), *value])
-    if issubclass(kind, weakref.ref):
-        return enumerate([value()])
     if kind is re.Pattern:
         return enumerate([str(sorted(value.pattern)), value.flags])
     is_ours = kind.__module__.startswith("telha_queue.") and not issubclass(kind, logging.Formatter)  # such as an `App`
