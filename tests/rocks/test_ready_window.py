@@ -72,7 +72,7 @@ class ReadyWindowMachine(RuleBasedStateMachine):
             self.directory.cleanup()
 
     def expected(self, scope, kinds) -> bytes | None:
-        parsed_kinds, now_us = kind_filter(kinds), self.clock()
+        parsed_kinds, now_us = kind_filter(kinds), self.queue.now_us()
         jobs = [
             self.queue._engine.next_by_scan(each.key, parsed_kinds, now_us) for each in ([scope] if scope else SCOPES)
         ]
@@ -204,6 +204,20 @@ ReadyWindowMachine.TestCase.settings = settings(
     max_examples=EXAMPLES, stateful_step_count=40, deadline=None, suppress_health_check=list(HealthCheck)
 )
 TestReadyWindow = ReadyWindowMachine.TestCase
+
+
+def test_lease_follows_the_queues_time_when_it_is_ahead_of_the_clock():
+    """Jobs enqueued at one instant get increasing times, and a reopened queue continues from the last."""
+    machine = ReadyWindowMachine()
+    try:
+        delayed = machine.queue.enqueue(ACME, "embed", priority=0, not_before=machine.clock() + 5)
+        machine.enqueue_in_all_scopes(n=1, priority=0)
+        machine.reopen()
+        assert machine.clock() < delayed.not_before <= machine.queue.now_us()
+        machine.lease(scope=None, kinds=None, n=1)
+        assert machine.leases[0].job_id == delayed.job_id
+    finally:
+        machine.teardown()
 
 
 def drain(queue, lease) -> int:
