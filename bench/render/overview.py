@@ -90,5 +90,7 @@ def _rate(rounds: list[int] | None) -> str:
 
 def _conditions(*benchmarks: str) -> str:
     runs = [read(name)["run"] for name in benchmarks]
-    setups = text.join("version {version} on {cores} cores of {cpu}".format_map(run) for run in runs)
-    return f"Measured with {setups}{f' ({text.BUSY})' if any(map(text.is_busy, runs)) else ''}."
+    versions = text.join(run["version"] for run in runs)
+    machines = text.join("{cores} cores of {cpu}".format_map(run) for run in runs)
+    warning = f" ({text.BUSY})" if any(map(text.is_busy, runs)) else ""
+    return f"Measured with version {versions} on {machines}{warning}."
