@@ -29,6 +29,17 @@ class Registry:
 def cached():
     return Settings()
 
+@functools.cache
+def unbounded(name):
+    return []
+
+@functools.lru_cache(8)
+def bounded(name):
+    return {}
+
+def by_name(name):
+    return globals()[name.upper()]
+
 def indirect():
     return [each for _ in "1" for each in INDIRECT]
 """
@@ -38,11 +49,11 @@ from logging.handlers import RotatingFileHandler
 from opentelemetry import trace
 from telha_queue import App
 import settings
-from settings import LAX, STRICT, Registry, Settings, cached, indirect
+from settings import LAX, STRICT, Registry, Settings, bounded, by_name, cached, indirect, unbounded
 
 app, request, local = App("jobs"), contextvars.ContextVar("request", default="-"), threading.local()
 secret, pattern, is_strict, active, config = "unknown", re.compile("unknown"), False, LAX, Settings()
-STARTED, PID, host, current, DYNAMIC = (time.time(), time.monotonic()), os.getpid(), None, None, []
+STARTED, PID, host, current = (time.time(), time.monotonic()), os.getpid(), None, None
 
 def imported_late():
     from settings import LAZY
@@ -84,7 +95,9 @@ HOLDERS = {
     "function": indirect,
     "import": imported_late,
     "environment": lambda: [os.getenv("SHOP_KEY")],
-    "dynamic": lambda: globals()["dynamic".upper()],
+    "dynamic": lambda: by_name("secrets"),
+    "unbounded": lambda: unbounded("db"),
+    "bounded": lambda: bounded("db"),
     "unset": lambda: [STARTED, PID, find_host(), current, app.scope, trace.get_current_span()],
 }
 loggers = []
@@ -110,12 +123,13 @@ if __name__ == "__main__":
         render.enqueue("public").result(60)
         secret = config.secret = cached().secret = os.environ["SHOP_KEY"] = "hunter2"
         pattern, is_strict, active = re.compile("hunter."), True, STRICT
-        for secrets in settings.SECRETS, settings.LAZY, settings.INDIRECT, DYNAMIC:
+        for secrets in settings.SECRETS, settings.LAZY, settings.INDIRECT, unbounded("db"):
             secrets.append(secret)
         Registry.known.add(secret)
+        bounded("db")[secret] = True
         render.enqueue(secret).result(60)
 """
-HOLDERS = "global pattern flag choice object module class cache function import environment"
+HOLDERS = "global pattern flag choice object module class cache function import environment dynamic unbounded bounded"
 FROM_WORKER = {
     "message": ["- - called ***"],
     "extra": ["- - called ***"],
@@ -131,10 +145,48 @@ def test_task_formats_until_the_worker_sets_something_that_the_formatter_reads(t
     (tmp_path / "tasks.py").write_text(SCRIPT)
     subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
     later_lines = {f"{line}-{holder}": FROM_WORKER[line] for line in FROM_WORKER for holder in HOLDERS.split()}
-    later_lines |= {f"{line}-dynamic": FROM_WORKER[line] for line in ("message", "extra")}
     later_lines |= {f"{line}-unset": ["r1 u7 called hunter2"] for line in FROM_WORKER}
     written = {name: (tmp_path / f"{name}.log").read_text().splitlines() for name in later_lines}
     assert written == {name: ["r1 u7 called public", *lines] for name, lines in later_lines.items()}
+
+
+FIELDS_SCRIPT = """
+import contextvars, json, logging
+from logging.handlers import RotatingFileHandler
+from telha_queue import App
+
+app, log, request = App("jobs"), logging.getLogger("shop"), contextvars.ContextVar("request", default="-")
+HIDDEN = []
+
+class RedactingFields(logging.Formatter):
+    def format(self, record):
+        values = ["***" if key in HIDDEN or value in HIDDEN else value for key, value in record.data.items()]
+        return json.dumps([request.get(), *values])
+
+handler = RotatingFileHandler("shop.log")
+handler.addFilter(bool)
+handler.setFormatter(RedactingFields())
+log.addHandler(handler)
+
+@app.task(process=True)
+def render(data: dict):
+    request.set("r1")
+    log.warning("called", extra={"data": data})
+
+if __name__ == "__main__":
+    with app.worker(concurrency=1):
+        render.enqueue({"name": "public"}).result(60)
+        for hidden, data in ("pin", {"pin": "2468"}), ("山田", {"name": "山田"}):
+            HIDDEN[:] = [hidden]
+            render.enqueue(data).result(60)
+"""
+
+
+@pytest.mark.matrix
+def test_field_that_only_the_worker_redacts_by_key_or_value_stays_out_of_json(tmp_path):
+    (tmp_path / "tasks.py").write_text(FIELDS_SCRIPT, encoding="utf-8")
+    subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
+    assert (tmp_path / "shop.log").read_text().splitlines() == ['["r1", "public"]', '["-", "***"]', '["-", "***"]']
 
 
 STRINGS_SCRIPT = """

@@ -9,10 +9,10 @@ import threading
 from collections import OrderedDict, defaultdict, deque
 from contextvars import ContextVar
 from copy import copy
-from functools import partial
+from functools import lru_cache, partial
 from logging.handlers import RotatingFileHandler
 from pathlib import Path
-from types import SimpleNamespace
+from types import ModuleType, SimpleNamespace
 
 import pytest
 
@@ -35,7 +35,23 @@ def local_class(text):
     return Redacting()
 
 
+def with_secret(owner, text):
+    owner.SECRET = text
+    return owner
+
+
+def cached_secret(maxsize, text):
+    find = lru_cache(maxsize)(lambda name: {})
+    find("database")["secret"] = text
+    return find
+
+
 SETTINGS = {
+    "cache": partial(cached_secret, None),
+    "bounded cache": partial(cached_secret, 8),
+    "handler": lambda text: with_secret(logging.Handler(), text),
+    "getattr": lambda text: (with_secret(ModuleType("shop"), text), lambda owner, name: getattr(owner, name.upper())),
+    "__dict__": lambda text: (with_secret(type("Shop", (), {}), text), lambda owner: owner.__dict__),
     "set": lambda text: {text, "other"},
     "pattern": lambda text: re.compile("x" * 300 + text),
     "method": lambda text: re.compile(text).sub,
@@ -65,6 +81,15 @@ def test_any_setting_distinguishes_formatters(make):
 @pytest.mark.parametrize("make", [list, tuple, dict.fromkeys, lambda keys: re.compile("|".join(keys))])
 def test_order_that_may_come_from_a_set_is_ignored(make):
     assert describe(holding(make("ab"))) == describe(holding(make("ba"))) is not None
+
+
+@pytest.mark.parametrize("maxsize", [None, 8])
+def test_cache_may_grow_if_it_has_no_new_result(maxsize):
+    is_excluded = lru_cache(maxsize)(lambda field: False)
+    is_excluded("message")
+    before = describe(is_excluded)
+    is_excluded("error")
+    assert describe(is_excluded) == before is not None
 
 
 def test_item_that_becomes_equal_to_another_is_a_change():
@@ -161,6 +186,7 @@ def test_tasks_text_is_used_unless_it_shows_what_the_worker_hides(tmp_path, key,
         ("ask", "task ***", "task ***"),  # only by chance is the secret a part of "task"
         ("ask", "task \x1b[35mask", "***"),
         ("山田", "task 山田様", "***"),
+        ("山田", r"task \u5c71\u7530", "***"),
         (2468, "task 2468", "***"),
     ],
 )

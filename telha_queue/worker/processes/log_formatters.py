@@ -99,12 +99,13 @@ class Formatted(NamedTuple):
         unchanged = vars(as_sent)
 
         @cache  # a rotating handler formats each record twice
-        def may_replace(worker_text: str | None) -> bool:
-            """Whether to write the task's text. `worker_text` is None if the worker's formatter has raised."""
+        def has_same_state() -> bool:
             state = describe(handler.formatter)
-            if state is None or not state.issubset(self.state):
-                return False
-            return worker_text is None or not self._shows_hidden_word(worker_text, worker_format, as_sent)
+            return state is not None and state.issubset(self.state)
+
+        @cache
+        def may_replace(worker_text: str) -> bool:
+            return has_same_state() and not self._shows_hidden_word(worker_text, worker_format, as_sent)
 
         def format_record(given: logging.LogRecord) -> str:
             nonlocal unchanged
@@ -113,7 +114,7 @@ class Formatted(NamedTuple):
             try:
                 worker_text = worker_format(given)  # also sets attributes that `emit` may read, such as `asctime`
             except Exception:  # it may need objects that only the task has
-                if may_replace(None):
+                if has_same_state():
                     return self.text
                 raise
             finally:

@@ -136,7 +136,8 @@ class LogSetup:
             copy.addFilter(level_filter)
         here = HandlerSettings.of(copy)
         has_same_filters = here.filter_count == in_worker.filter_count
-        if handler is copy and has_same_filters and here.formatter == in_worker.formatter and not needs_worker(copy):
+        has_same_formatter_type = here.formatter == in_worker.formatter
+        if handler is copy and has_same_filters and has_same_formatter_type and not needs_worker(copy):
             self.running_copies[identity] = copy
             return copy
         proxy = _proxy(copy, identity, send)
@@ -145,7 +146,7 @@ class LogSetup:
         proxy.runs_filters = has_filters and has_same_filters and type(copy).handle is logging.Handler.handle
         has_plain_format = type(copy).format is logging.Handler.format  # an override may read the handler's state
         keeps_record = isinstance(copy, BufferingHandler)
-        if proxy.runs_filters and has_plain_format and not keeps_record:
+        if proxy.runs_filters and has_same_formatter_type and has_plain_format and not keeps_record:
             proxy.task_formatter = TaskFormatter(copy, in_worker.formatter_id)
         return proxy
 
