@@ -88,7 +88,10 @@ def test_wake_unblocks_any_waiter(queue, assert_wakes):
     assert assert_wakes(queue.wake, scope=None, kinds="nothing") == []
 
 
-def test_close_interrupts_wait_ready(queue, assert_wakes):
+def test_close_interrupts_wait_ready(queue, spy, assert_wakes):
+    # On PostgreSQL, the first wait returns as soon as the listener has connected, which would race with the closing.
+    queue.wait_ready(ACME, None, queue.ready_ticket(ACME), 0.2)
+    assert spy.blocked.acquire(blocking=False)
     assert [type(failure) for failure in assert_wakes(queue.close)] == [StoreClosed]
     for call in (lambda: queue.ready_ticket(ACME), lambda: queue.wait_ready(ACME, None, 0, 0)):
         with pytest.raises(StoreClosed):
