@@ -500,6 +500,7 @@ class Worker:
             return self._await_idle(time.monotonic() + to_secs(timeout_secs), wait_for_limits)
 
     def _await_idle(self, deadline: float, wait_for_limits: bool) -> bool:
+        self._reclaimer.await_first_pass(deadline - time.monotonic())  # it may make retries and reactions due
         leased_at_last_pass = None
         while self._poller.is_alive and self._slots.wait_drained(deadline - time.monotonic(), self._should_abort):
             self._suspects.wait()

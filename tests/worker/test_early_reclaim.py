@@ -364,6 +364,19 @@ def test_fail_fast_skips_the_backoff(queue, busy_worker, start_worker):
     assert ran.wait(TIMEOUT_SECS)
 
 
+def test_worker_is_not_idle_before_its_first_search_has_ended(queue, busy_worker, start_worker, monkeypatch):
+    unlock(busy_worker(concurrency=1))
+    may_search, ran, reclaim_all = threading.Event(), [], reclaimer.Reclaimer._reclaim_all
+    monkeypatch.setattr(
+        reclaimer.Reclaimer, "_reclaim_all", lambda *args: (may_search.wait(TIMEOUT_SECS), reclaim_all(*args))
+    )
+    worker = start_worker(task("hold")(lambda job: ran.append("hold")), preset="fail-fast")
+    assert not worker.wait_idle(0.1)
+    may_search.set()
+    assert worker.wait_idle()
+    assert ran == ["hold"]
+
+
 def test_reserved_slot_of_a_cancelled_job_is_freed(queue, busy_worker):
     queue.set_limit("serial", running=1)
     worker = busy_worker(2, concurrency=1)

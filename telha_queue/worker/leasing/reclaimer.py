@@ -68,6 +68,7 @@ class Reclaimer:
         self._directory: LockDirectory | None = None
         self.lock_file: LockFile | None = None
         self._stopping = threading.Event()
+        self._has_made_pass = threading.Event()
         self._thread = threading.Thread(target=self._run, name="telha-reclaimer", daemon=True)
 
     def open(self, worker_id: str, all_jobs: Callable[[], Sequence[RunningJob]], search: Search | None) -> None:
@@ -92,6 +93,11 @@ class Reclaimer:
             with suppress(RuntimeError):  # out of threads; the reaper remains
                 self._thread.start()
 
+    def await_first_pass(self, timeout_secs: float) -> None:
+        """Wait for the pass that reclaims the leases of workers that died before this one started."""
+        if self._thread.is_alive():
+            self._has_made_pass.wait(timeout_secs)
+
     def stop(self, deadline: StopDeadline, *, has_leases: bool) -> None:
         """End the thread. A worker that has leases keeps its lock, because their handlers may still be running."""
         self._stopping.set()
@@ -101,8 +107,11 @@ class Reclaimer:
 
     def _run(self) -> None:
         assert self._directory is not None
-        with suppress(OSError, MemoryError):  # even a worker that stops at once makes one pass
-            self._reclaim_all(self._directory)
+        try:
+            with suppress(OSError, MemoryError):  # even a worker that stops at once makes one pass
+                self._reclaim_all(self._directory)
+        finally:
+            self._has_made_pass.set()
         with suppress(OSError):  # after that pass, since a worker may have died a week after its last lease
             self._directory.remove_stale()
         while not self._stopping.wait(INTERVAL_SECS):
