@@ -29,17 +29,6 @@ class Registry:
 def cached():
     return Settings()
 
-@functools.cache
-def unbounded(name):
-    return []
-
-@functools.lru_cache(8)
-def bounded(name):
-    return {}
-
-def by_name(name):
-    return globals()[name.upper()]
-
 def indirect():
     return [each for _ in "1" for each in INDIRECT]
 """
@@ -49,11 +38,11 @@ from logging.handlers import RotatingFileHandler
 from opentelemetry import trace
 from telha_queue import App
 import settings
-from settings import LAX, STRICT, Registry, Settings, bounded, by_name, cached, indirect, unbounded
+from settings import LAX, STRICT, Registry, Settings, cached, indirect
 
 app, request, local = App("jobs"), contextvars.ContextVar("request", default="-"), threading.local()
 secret, pattern, is_strict, active, config = "unknown", re.compile("unknown"), False, LAX, Settings()
-STARTED, PID, host, current = (time.time(), time.monotonic()), os.getpid(), None, None
+STARTED, PID, host, current, DYNAMIC = (time.time(), time.monotonic()), os.getpid(), None, None, []
 
 def imported_late():
     from settings import LAZY
@@ -95,9 +84,7 @@ HOLDERS = {
     "function": indirect,
     "import": imported_late,
     "environment": lambda: [os.getenv("SHOP_KEY")],
-    "dynamic": lambda: by_name("secrets"),
-    "unbounded": lambda: unbounded("db"),
-    "bounded": lambda: bounded("db"),
+    "dynamic": lambda: globals()["dynamic".upper()],
     "unset": lambda: [STARTED, PID, find_host(), current, app.scope, trace.get_current_span()],
 }
 loggers = []
@@ -123,13 +110,12 @@ if __name__ == "__main__":
         render.enqueue("public").result(60)
         secret = config.secret = cached().secret = os.environ["SHOP_KEY"] = "hunter2"
         pattern, is_strict, active = re.compile("hunter."), True, STRICT
-        for secrets in settings.SECRETS, settings.LAZY, settings.INDIRECT, unbounded("db"):
+        for secrets in settings.SECRETS, settings.LAZY, settings.INDIRECT, DYNAMIC:
             secrets.append(secret)
         Registry.known.add(secret)
-        bounded("db")[secret] = True
         render.enqueue(secret).result(60)
 """
-HOLDERS = "global pattern flag choice object module class cache function import environment dynamic unbounded bounded"
+HOLDERS = "global pattern flag choice object module class cache function import environment"
 FROM_WORKER = {
     "message": ["- - called ***"],
     "extra": ["- - called ***"],
@@ -145,9 +131,77 @@ def test_task_formats_until_the_worker_sets_something_that_the_formatter_reads(t
     (tmp_path / "tasks.py").write_text(SCRIPT)
     subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
     later_lines = {f"{line}-{holder}": FROM_WORKER[line] for line in FROM_WORKER for holder in HOLDERS.split()}
+    later_lines |= {f"{line}-dynamic": FROM_WORKER[line] for line in ("message", "extra")}
     later_lines |= {f"{line}-unset": ["r1 u7 called hunter2"] for line in FROM_WORKER}
     written = {name: (tmp_path / f"{name}.log").read_text().splitlines() for name in later_lines}
     assert written == {name: ["r1 u7 called public", *lines] for name, lines in later_lines.items()}
+
+
+CONTEXT_SCRIPT = """
+import contextvars, functools, json, logging, textwrap
+from logging.handlers import RotatingFileHandler
+from telha_queue import App
+
+app, log, request = App("jobs"), logging.getLogger("shop"), contextvars.ContextVar("request", default="-")
+log.secrets, DYNAMIC, INITIAL = [], [], []
+
+@functools.cache
+def cached(name):
+    return []
+
+class Registry:
+    def __init__(self):
+        self.secrets = INITIAL
+
+class Redacting(logging.Formatter):
+    def __init__(self, layout, secrets):
+        super().__init__()
+        self.layout, self.secrets = layout, secrets
+
+    def format(self, record):
+        text = "".join(f"{request.get()} {line} " for line in super().format(record).splitlines())
+        for secret in self.secrets():
+            text = text.replace(secret, "***")
+        return self.layout(text)
+
+LAYOUTS = {"plain": str, "json": json.dumps, "upper": str.upper, "wrapped": lambda text: textwrap.fill(text, 12)}
+HOLDERS = {
+    "cache": lambda: cached("database"),
+    "dynamic": lambda: globals()["dynamic".upper()],
+    "logger": lambda: logging.getLogger("shop").secrets,
+    "constructor": lambda: Registry().secrets,
+}
+for layout in LAYOUTS:
+    for holder in HOLDERS:
+        handler = RotatingFileHandler(f"{layout}-{holder}.log")
+        handler.addFilter(bool)
+        handler.setFormatter(Redacting(LAYOUTS[layout], HOLDERS[holder]))
+        log.addHandler(handler)
+
+@app.task(process=True)
+def render():
+    for context in "public", "PIN2468":
+        request.set(context)
+        log.warning("called")
+        log.warning({"event": "called"})
+
+if __name__ == "__main__":
+    for secrets in HOLDERS.values():
+        secrets().append("PIN2468")
+    with app.worker():
+        render.enqueue().result(60)
+"""
+
+
+@pytest.mark.matrix
+def test_secret_in_the_context_stays_hidden_wherever_the_worker_keeps_it(tmp_path):
+    (tmp_path / "tasks.py").write_text(CONTEXT_SCRIPT)
+    subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
+    logs = sorted(tmp_path.glob("*.log"))
+    assert len(logs) == 16
+    for log in logs:
+        text = log.read_text().lower()
+        assert (text.count("called"), text.count("public"), text.count("2468")) == (4, 2, 0), log.name
 
 
 FIELDS_SCRIPT = """

@@ -9,16 +9,16 @@ import threading
 from collections import OrderedDict, defaultdict, deque
 from contextvars import ContextVar
 from copy import copy
-from functools import lru_cache, partial
+from functools import partial
 from logging.handlers import RotatingFileHandler
 from pathlib import Path
-from types import ModuleType, SimpleNamespace
+from types import SimpleNamespace
 
 import pytest
 
 from telha_queue.worker.logs import JsonFormatter, KeyValueFormatter
 from telha_queue.worker.processes.formatter_state import describe
-from telha_queue.worker.processes.log_formatters import Formatted, TaskFormatter
+from telha_queue.worker.processes.log_formatters import Formatted, TaskFormatter, _echo
 
 
 def holding(value):
@@ -35,23 +35,7 @@ def local_class(text):
     return Redacting()
 
 
-def with_secret(owner, text):
-    owner.SECRET = text
-    return owner
-
-
-def cached_secret(maxsize, text):
-    find = lru_cache(maxsize)(lambda name: {})
-    find("database")["secret"] = text
-    return find
-
-
 SETTINGS = {
-    "cache": partial(cached_secret, None),
-    "bounded cache": partial(cached_secret, 8),
-    "handler": lambda text: with_secret(logging.Handler(), text),
-    "getattr": lambda text: (with_secret(ModuleType("shop"), text), lambda owner, name: getattr(owner, name.upper())),
-    "__dict__": lambda text: (with_secret(type("Shop", (), {}), text), lambda owner: owner.__dict__),
     "set": lambda text: {text, "other"},
     "pattern": lambda text: re.compile("x" * 300 + text),
     "method": lambda text: re.compile(text).sub,
@@ -81,15 +65,6 @@ def test_any_setting_distinguishes_formatters(make):
 @pytest.mark.parametrize("make", [list, tuple, dict.fromkeys, lambda keys: re.compile("|".join(keys))])
 def test_order_that_may_come_from_a_set_is_ignored(make):
     assert describe(holding(make("ab"))) == describe(holding(make("ba"))) is not None
-
-
-@pytest.mark.parametrize("maxsize", [None, 8])
-def test_cache_may_grow_if_it_has_no_new_result(maxsize):
-    is_excluded = lru_cache(maxsize)(lambda field: False)
-    is_excluded("message")
-    before = describe(is_excluded)
-    is_excluded("error")
-    assert describe(is_excluded) == before is not None
 
 
 def test_item_that_becomes_equal_to_another_is_a_change():
@@ -155,6 +130,12 @@ def test_formatter_that_cannot_be_read_whole_has_no_description(value):
     assert describe(holding(value)) is None
 
 
+def emit_from_equal_formatter(text, handler, record):
+    formatted = Formatted(text, id(handler.formatter), describe(handler.formatter), _echo(handler.format, record, text))
+    formatted.emit(handler, record, copy(record))
+    handler.close()
+
+
 SECRETS = "hunter2", "山田", "shop-prod", "ask", "2468"
 
 
@@ -173,10 +154,9 @@ class Hiding(logging.Formatter):
 )
 def test_tasks_text_is_used_unless_it_shows_what_the_worker_hides(tmp_path, key, line):
     handler = RotatingFileHandler(tmp_path / "log", maxBytes=1000)
-    handler.setFormatter(formatter := Hiding("%(asctime)s %(message)s", "worker"))
+    handler.setFormatter(Hiding("%(asctime)s %(message)s", "worker"))
     record = logging.makeLogRecord({"msg": f"key={key}"})
-    Formatted(f"task key={key}", id(formatter), describe(formatter)).emit(handler, record, copy(record))
-    handler.close()
+    emit_from_equal_formatter(f"task key={key}", handler, record)
     assert ((tmp_path / "log").read_text(), record.asctime) == (f"{line}\n", "worker")
 
 
@@ -192,17 +172,15 @@ def test_tasks_text_is_used_unless_it_shows_what_the_worker_hides(tmp_path, key,
 )
 def test_hidden_field_counts_only_if_the_task_shows_it(tmp_path, key, text, line):
     handler = RotatingFileHandler(tmp_path / "log")
-    handler.setFormatter(formatter := Hiding("%(key)s"))
+    handler.setFormatter(Hiding("%(key)s"))
     record = logging.makeLogRecord({"key": key})
-    Formatted(text, id(formatter), describe(formatter)).emit(handler, record, copy(record))
-    handler.close()
+    emit_from_equal_formatter(text, handler, record)
     assert (tmp_path / "log").read_text() == f"{line}\n"
 
 
 def test_context_may_repeat_a_number_that_the_formatter_converts(tmp_path):
     handler = RotatingFileHandler(tmp_path / "log")
-    handler.setFormatter(formatter := logging.Formatter("%(flags)x"))
+    handler.setFormatter(logging.Formatter("%(flags)x"))
     record = logging.makeLogRecord({"flags": 255})
-    Formatted("page=255 ff", id(formatter), describe(formatter)).emit(handler, record, copy(record))
-    handler.close()
+    emit_from_equal_formatter("page=255 ff", handler, record)
     assert (tmp_path / "log").read_text() == "page=255 ff\n"

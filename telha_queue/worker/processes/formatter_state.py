@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import copyreg
 import dis
-import gc
+import inspect
 import io
 import logging
 import os
@@ -17,7 +17,6 @@ import sys
 import threading
 import types
 import zlib
-from abc import ABC
 from collections import Counter, deque
 from collections.abc import Iterable, Iterator, KeysView, ValuesView
 from contextvars import ContextVar
@@ -35,7 +34,7 @@ _PER_PROCESS_TYPES = (
     type(threading.Lock()),
     type(threading.RLock()),
     io.IOBase,
-    type(vars(ABC)["_abc_impl"]),
+    logging.Filterer,
     datetime,  # such as the time of the import
 )
 """Only the type of these is compared. They hold the task's context, or differ although the program has set nothing."""
@@ -44,10 +43,6 @@ _IMPLICIT_NAMES = {
     *("default", "__call__", "__contains__", "__getitem__", "__iter__"),
 }
 """Attributes that `logging`, `json` or an operator uses, although the formatter's code does not name them."""
-_REFLECTIVE_NAMES = {"getattr", "attrgetter", "getmembers", "vars", "globals", "__dict__"}
-"""Code that uses one of these may read data that it does not name."""
-_LOGGING_ATTRIBUTES = {*vars(logging.RootLogger(0)), *vars(logging.StreamHandler()), "manager", "rolloverAt"}
-"""The attributes of loggers and handlers that each process maintains itself."""
 _SKIPPED_PACKAGES = sys.stdlib_module_names | {"telha_queue", "opentelemetry", "rich"}
 """Their globals hold caches and random keys, which differ between processes, and no settings but the environment."""
 _PARTS_BY_TYPE = {
@@ -89,19 +84,16 @@ class _Walk:
             place, value = self._pending.popleft()
             facts[ascii((place, self._visit(place, value)))] += 1
             if not self._pending:
-                self._add_attributes()
+                self._add_named_attributes()
             if not self._pending:  # the index gives each of a list's equal items its own checksum
                 return {zlib.crc32(fact.encode(), index) for fact, count in facts.items() for index in range(count)}
         return None
 
-    def _add_attributes(self) -> None:
-        """Add the attributes of classes and modules that the visited code may read."""
+    def _add_named_attributes(self) -> None:
         for namespace, unvisited in self._namespaces:
-            attributes, names = vars(namespace), unvisited & self._names
-            if self._names & _REFLECTIVE_NAMES:
-                names |= {name for name in unvisited if _is_ordinary(name) and _is_data(attributes[name])}
-            unvisited.difference_update(names)
-            self._pending.extend((f"{_name_of(namespace)}.{name}", attributes[name]) for name in sorted(names))
+            for name in sorted(unvisited & self._names):
+                unvisited.remove(name)
+                self._pending.append((f"{_name_of(namespace)}.{name}", vars(namespace)[name]))
 
     def _visit(self, place: str, value: Any) -> object:
         """Return what must be equal in both processes, apart from the value's parts, which are visited later."""
@@ -128,7 +120,7 @@ class _Walk:
             return [(key, part) for key, part in parts if part]
         if _is_skipped(_name_of(value)) and value is not logging.Formatter:  # programs set its `converter`
             return ()
-        self._namespaces.append((value, vars(value).keys() - {"__dict__"}))
+        self._namespaces.append((value, {*vars(value)}))
         return enumerate(value.__bases__ if isinstance(value, type) else ())
 
     def _add_globals(self, function: FunctionType) -> None:
@@ -140,15 +132,8 @@ class _Walk:
             imported = sys.modules.get(resolve_name(name, variables.get("__package__")))
             if imported and not _is_skipped(name):  # only the worker may have loaded a skipped one
                 self._pending.append((name, imported))
-        if "globals" in names.variables:
-            self._pending.append((module, sys.modules[variables["__name__"]]))
         if names.attributes & {"environ", "getenv"}:
             self._pending.append(("os.environ", os.environ))
-
-
-def _is_data(value: object) -> bool:
-    """Whether it is neither code nor a module, which would lead to the whole program."""
-    return not (callable(value) or hasattr(type(value), "__get__") or issubclass(type(value), ModuleType))
 
 
 def _is_per_process_number(place: str, value: object) -> bool:
@@ -176,28 +161,16 @@ def _parts_of_data(value: Any) -> Iterable[tuple[object, object]]:
     is_ours = kind.__module__.startswith("telha_queue.") and not issubclass(kind, logging.Formatter)  # such as an `App`
     if is_ours or issubclass(kind, _PER_PROCESS_TYPES):
         return ()
-    if issubclass(kind, logging.Filterer):
-        return [(name, part) for name, part in vars(value).items() if name not in _LOGGING_ATTRIBUTES]
     if hasattr(kind, "_wrapped") and hasattr(kind, "_setup"):  # copying a lazy object of Django would create its target
         return enumerate([value._wrapped])
     if kind in _PARTS_BY_TYPE:
         return [(name, getattr(value, name)) for name in _PARTS_BY_TYPE[kind]]
-    if kind is _CACHED_FUNCTION:
-        return enumerate([value.__wrapped__, [] if _is_skipped(value.__module__) else _cached_results(value)])
+    if kind is _CACHED_FUNCTION:  # without parameters, it is the usual way to hold settings
+        holds_settings = value.cache_info().currsize and not inspect.signature(value).parameters
+        return enumerate([value.__wrapped__, value() if holds_settings else None])
     # As for `copy`: a global's name, or a constructor, its arguments, state and items.
     recipe = copyreg.dispatch_table[kind](value) if kind in copyreg.dispatch_table else value.__reduce_ex__(4)
     return enumerate([recipe] if isinstance(recipe, str) else [[*x] if isinstance(x, Iterator) else x for x in recipe])
-
-
-def _cached_results(function: Any) -> list[object]:
-    """Return the distinct results in an `lru_cache`, which only the garbage collector can list."""
-    held = [each for each in gc.get_referents(function) if each is not vars(function)]
-    table = [each for each in held if type(each) is dict][-1]
-    results: Iterable[object] = table.values()
-    if function.cache_info().maxsize is not None:  # the table has opaque links, whose keys and results are in `held`
-        others = {id(table), *map(id, table)}
-        results = [each for each in held if id(each) not in others]
-    return list({id(each): each for each in results}.values())
 
 
 def _unordered(items: Iterable[object]) -> Iterable[tuple[object, object]]:
@@ -242,9 +215,9 @@ def _names_in(code: CodeType) -> _Names:
         variables.update(nested.variables)
         imports += nested.imports
         attributes |= nested.attributes
+    # Python's own attributes, such as `__file__`, are no settings.
     return _Names(sorted(filter(_is_ordinary, variables)), imports, set(filter(_is_ordinary, attributes)))
 
 
 def _is_ordinary(name: str) -> bool:
-    """Whether the name can lead to a setting, unlike `__file__` and most of Python's own names."""
-    return not name.startswith("__") or name in _REFLECTIVE_NAMES
+    return not name.startswith("__")

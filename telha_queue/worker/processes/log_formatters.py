@@ -1,9 +1,14 @@
 """Lets a handler of the worker write the text that its copy has formatted in a task process.
 
 Only that text has the task's context, but only the worker's formatter has what the program has set since the import,
-such as secrets to redact. The text is therefore used only if both formatters have the same state, and it shows no word
-of the record that the worker's formatter hides. Otherwise the worker formats the record. If its formatter raises, as
-one that needs the task's objects does, the state alone decides.
+such as secrets to redact. The text is therefore used only if:
+
+- both formatters have the same state, as far as `describe` can find it;
+- both treat the text alike when they get it as a message, which detects a secret that is stored elsewhere;
+- the text shows no word of the record that the worker's formatter hides.
+
+Otherwise the worker formats the record. If its formatter raises, as one that needs the task's objects does, the state
+alone decides.
 """
 
 from __future__ import annotations
@@ -19,6 +24,7 @@ from typing import Any, NamedTuple
 
 from telha_queue.worker.processes.formatter_state import describe
 
+_Format = Callable[[logging.LogRecord], str]
 _WORD = re.compile(r"(?a:\w+)|[^\W\x00-\x7f]+")
 """ASCII letters are matched apart from others, which a formatter may escape."""
 _PHRASE = re.compile(r"""(?a)\w[^"'\\\x00-\x1f\x7f-\U0010ffff]*\w""")
@@ -29,6 +35,8 @@ _MIN_SUBSTRING_LENGTH = 4
 """A shorter ASCII word is too often part of another by chance. Other scripts may not separate their words."""
 _MARKERS: dict[type, object] = {str: "qzxj", int: 7391537}
 """By type, a value that is rare in ordinary text. The string is short, because a formatter may cut its fields."""
+_DELIMITER = "jxzq"
+"""Surrounds the message in `_echo`."""
 _STANDARD_FIELDS = {*vars(logging.LogRecord("", 0, "", 0, "", (), None)), "message", "asctime"}
 _FIELDS_WITHOUT_SECRETS = _STANDARD_FIELDS - {"msg", "exc_text", "stack_info"}
 _remembered: dict[int, object] = {}
@@ -54,16 +62,38 @@ class TaskFormatter:
         if self._state is None:
             return None
         try:
-            record = shallow_copy(record)
-            vars(record).update(_copy_containers(vars(record)))  # a formatter may mask the task's data in place
-            text = self._copy.format(record)
+            text = _format_copy(self._copy.format, record)
         except Exception:  # noqa: BLE001  # the formatter may expect a record as the worker receives it
             return None
         # A new kind of record may fill a cache of the formatter, here as in the worker.
         if (call := (record.name, record.levelno, record.pathname, record.lineno)) not in self._described_calls:
             self._state.update(describe(self._copy.formatter) or ())
             self._described_calls.add(call)
-        return Formatted(text, self._workers_formatter_id, list(self._state)) if isinstance(text, str) else None
+        if not isinstance(text, str):
+            return None
+        return Formatted(text, self._workers_formatter_id, list(self._state), _echo(self._copy.format, record, text))
+
+
+def _format_copy(format_record: _Format, record: logging.LogRecord, **changes: object) -> str:
+    """Format a copy of a record, because a formatter may mask the task's data in place."""
+    record = shallow_copy(record)
+    vars(record).update(_copy_containers(vars(record) | changes))
+    return format_record(record)
+
+
+def _echo(format_record: _Format, record: logging.LogRecord, text: str) -> str:
+    """Return what a formatter makes of `text` as the record's message, or "" if it does not print that whole.
+
+    White space is ignored, because a formatter may wrap lines or start each with the task's context.
+    """
+    message = " ".join([_DELIMITER, *text.splitlines(), _DELIMITER])
+    msg = {**record.msg, "echo": message} if isinstance(record.msg, dict) else message
+    try:
+        printed = _format_copy(format_record, record, msg=msg, args=(), exc_info=None, exc_text=None)
+        _, echo, _ = "".join(printed.lower().split()).split(_DELIMITER, 2)
+    except Exception:  # noqa: BLE001  # a delimiter is missing, or the formatter expects another kind of message
+        return ""
+    return echo
 
 
 def _copy_containers(value: Any, change: Callable[[object], object] = lambda item: item) -> Any:
@@ -89,6 +119,8 @@ class Formatted(NamedTuple):
     """From `remember`, for the worker's formatter when the process started."""
     state: Sequence[int]
     """From `describe`, for the copy after its import and after formatting."""
+    echo: str
+    """From `_echo`, for the copy and the text."""
 
     def emit(self, handler: logging.Handler, record: logging.LogRecord, as_sent: logging.LogRecord) -> None:
         """Call the handler's `emit`, which gets the text from `format`. Requires the handler's lock.
@@ -105,7 +137,11 @@ class Formatted(NamedTuple):
 
         @cache
         def may_replace(worker_text: str) -> bool:
-            return has_same_state() and not self._shows_hidden_word(worker_text, worker_format, as_sent)
+            return (
+                has_same_state()
+                and _echo(worker_format, as_sent, self.text) == self.echo
+                and not self._shows_hidden_word(worker_text, worker_format, as_sent)
+            )
 
         def format_record(given: logging.LogRecord) -> str:
             nonlocal unchanged
@@ -130,9 +166,7 @@ class Formatted(NamedTuple):
             else:
                 del vars(handler)["format"]
 
-    def _shows_hidden_word(
-        self, worker_text: str, worker_format: Callable[[logging.LogRecord], str], as_sent: logging.LogRecord
-    ) -> bool:
+    def _shows_hidden_word(self, worker_text: str, worker_format: _Format, as_sent: logging.LogRecord) -> bool:
         """Whether the text has a word that the worker's formatter omits from a field that it prints.
 
         Equal formatters can differ in that: one may redact only strings, and the worker gets every object as a string.
