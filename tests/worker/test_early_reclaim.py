@@ -364,7 +364,7 @@ def test_fail_fast_skips_the_backoff(queue, busy_worker, start_worker):
     assert ran.wait(TIMEOUT_SECS)
 
 
-def test_worker_is_not_idle_before_its_first_search_has_ended(queue, busy_worker, start_worker, monkeypatch):
+def test_worker_is_not_idle_before_its_first_pass_has_ended(queue, busy_worker, start_worker, monkeypatch):
     unlock(busy_worker(concurrency=1))
     may_search, ran, reclaim_all = threading.Event(), [], reclaimer.Reclaimer._reclaim_all
     monkeypatch.setattr(

@@ -7,7 +7,7 @@ import runpy
 import sys
 import threading
 from collections import OrderedDict, defaultdict, deque
-from contextvars import ContextVar
+from contextvars import Context, ContextVar
 from copy import copy
 from functools import partial
 from logging.handlers import RotatingFileHandler
@@ -184,3 +184,28 @@ def test_context_may_repeat_a_number_that_the_formatter_converts(tmp_path):
     record = logging.makeLogRecord({"flags": 255})
     emit_from_equal_formatter("page=255 ff", handler, record)
     assert (tmp_path / "log").read_text() == "page=255 ff\n"
+
+
+request = ContextVar("request", default="-")
+
+
+class Cutting(logging.Formatter):
+    def format(self, record):
+        message = record.msg["event"] if isinstance(record.msg, dict) else record.msg
+        secret = getattr(logging.getLogger("cutting"), "secret", "unknown")  # which `describe` cannot find
+        return f"{request.get()} {message}".replace(secret, "***")[:30]
+
+
+@pytest.mark.parametrize("wrap", [str, lambda text: {"event": text}], ids=["text", "dict"])
+@pytest.mark.parametrize(("context", "start"), [("public", "public"), ("hunter2", "-")])
+def test_cut_line_keeps_a_context_without_secrets(tmp_path, monkeypatch, wrap, context, start):
+    handler, in_task = RotatingFileHandler(tmp_path / "log"), Context()
+    handler.setFormatter(Cutting())
+    in_task.run(request.set, context)
+    records = [logging.makeLogRecord({"msg": wrap("." * length)}) for length in range(40)]
+    formatted = [in_task.run(TaskFormatter(handler, id(handler.formatter)).format, record) for record in records]
+    monkeypatch.setattr(logging.getLogger("cutting"), "secret", "hunter2", raising=False)
+    for each, record in zip(formatted, records, strict=True):
+        each.emit(handler, record, copy(record))
+    handler.close()
+    assert [line.split()[0] for line in (tmp_path / "log").read_text().splitlines()] == [start] * len(records)

@@ -4,7 +4,7 @@ Only that text has the task's context, but only the worker's formatter has what 
 such as secrets to redact. The text is therefore used only if:
 
 - both formatters have the same state, as far as `describe` can find it;
-- both treat the text alike when they get it as a message, which detects a secret that is stored elsewhere;
+- both treat the text alike when they get it as a message, which detects other secrets that are redacted there;
 - the text shows no word of the record that the worker's formatter hides.
 
 Otherwise the worker formats the record. If its formatter raises, as one that needs the task's objects does, the state
@@ -18,8 +18,10 @@ import logging
 import re
 from collections import OrderedDict, defaultdict
 from collections.abc import Callable, Sequence
+from contextvars import Context
 from copy import copy as shallow_copy
 from functools import cache
+from itertools import takewhile
 from typing import Any, NamedTuple
 
 from telha_queue.worker.processes.formatter_state import describe
@@ -37,6 +39,8 @@ _MARKERS: dict[type, object] = {str: "qzxj", int: 7391537}
 """By type, a value that is rare in ordinary text. The string is short, because a formatter may cut its fields."""
 _DELIMITER = "jxzq"
 """Surrounds the message in `_echo`."""
+_MESSAGE_KEYS = "event", "message", "msg"
+"""Where formatters look for the text of a message that is a dict."""
 _STANDARD_FIELDS = {*vars(logging.LogRecord("", 0, "", 0, "", (), None)), "message", "asctime"}
 _FIELDS_WITHOUT_SECRETS = _STANDARD_FIELDS - {"msg", "exc_text", "stack_info"}
 _remembered: dict[int, object] = {}
@@ -71,7 +75,8 @@ class TaskFormatter:
             self._described_calls.add(call)
         if not isinstance(text, str):
             return None
-        return Formatted(text, self._workers_formatter_id, list(self._state), _echo(self._copy.format, record, text))
+        echo = Context().run(_echo, self._copy.format, record, text)  # the worker's echo lacks the task's context too
+        return Formatted(text, self._workers_formatter_id, list(self._state), echo)
 
 
 def _format_copy(format_record: _Format, record: logging.LogRecord, **changes: object) -> str:
@@ -82,18 +87,22 @@ def _format_copy(format_record: _Format, record: logging.LogRecord, **changes: o
 
 
 def _echo(format_record: _Format, record: logging.LogRecord, text: str) -> str:
-    """Return what a formatter makes of `text` as the record's message, or "" if it does not print that whole.
+    """Format `text` as the record's message, and return that part of the output. Returns "" if it has none.
 
-    White space is ignored, because a formatter may wrap lines or start each with the task's context.
+    Case and white space are ignored, because a formatter may change them. If it cuts the message, only the unchanged
+    start is returned, because other fields may follow.
     """
     message = " ".join([_DELIMITER, *text.splitlines(), _DELIMITER])
-    msg = {**record.msg, "echo": message} if isinstance(record.msg, dict) else message
+    msg = {**record.msg, **dict.fromkeys(_MESSAGE_KEYS, message)} if isinstance(record.msg, dict) else message
     try:
         printed = _format_copy(format_record, record, msg=msg, args=(), exc_info=None, exc_text=None)
-        _, echo, _ = "".join(printed.lower().split()).split(_DELIMITER, 2)
+        _, echo, *rest = "".join(printed.lower().split()).split(_DELIMITER, 2)
     except Exception:  # noqa: BLE001  # a delimiter is missing, or the formatter expects another kind of message
         return ""
-    return echo
+    if rest:
+        return echo
+    pairs = zip(echo, "".join(text.lower().split()), strict=False)
+    return "".join(shown for shown, _ in takewhile(lambda pair: pair[0] == pair[1], pairs))
 
 
 def _copy_containers(value: Any, change: Callable[[object], object] = lambda item: item) -> Any:
