@@ -495,10 +495,11 @@ class Worker:
         are delayed, in backoff or paused indefinitely. With `wait_for_limits`, it also waits for throttled jobs, and
         for those that a limit, a cooldown or a timed pause holds back, unless they are oversized; a token then needs
         `read:work_item`. Returns False on timeout or if the worker is not running. No workflow lingers meanwhile.
-        A new worker first reclaims the jobs of dead workers on this machine.
+        It first waits until a new worker has reclaimed the jobs of dead workers on this machine.
         """
+        deadline = time.monotonic() + min(to_secs(timeout_secs), threading.TIMEOUT_MAX)
         with self._worker_lingering.suspended():
-            return self._await_idle(time.monotonic() + to_secs(timeout_secs), wait_for_limits)
+            return self._await_idle(deadline, wait_for_limits)
 
     def _await_idle(self, deadline: float, wait_for_limits: bool) -> bool:
         self._reclaimer.await_first_pass(deadline - time.monotonic())  # it may make retries and reactions due

@@ -373,7 +373,7 @@ def test_worker_is_not_idle_before_its_first_pass_has_ended(queue, busy_worker, 
     worker = start_worker(task("hold")(lambda job: ran.append("hold")), preset="fail-fast")
     assert not worker.wait_idle(0.1)
     may_search.set()
-    assert worker.wait_idle()
+    assert worker.wait_idle(float("inf"))
     assert ran == ["hold"]
 
 
