@@ -16,7 +16,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from telha_queue.worker.logs import JsonFormatter, KeyValueFormatter
+from telha_queue.worker.logs import JsonFormatter, KeyValueFormatter, current_job
 from telha_queue.worker.processes.formatter_state import describe
 from telha_queue.worker.processes.log_formatters import Formatted, TaskFormatter, _echo
 
@@ -209,3 +209,15 @@ def test_cut_line_keeps_a_context_without_secrets(tmp_path, monkeypatch, wrap, c
         each.emit(handler, record, copy(record))
     handler.close()
     assert [line.split()[0] for line in (tmp_path / "log").read_text().splitlines()] == [start] * len(records)
+
+
+class NeedingJob(logging.Formatter):
+    def format(self, record):
+        return str(dict(kind=current_job.get().kind, message="", **record.msg))
+
+
+def test_echo_has_the_job_as_in_the_worker_and_adds_no_usual_key():
+    handler, in_task = logging.Handler(), Context()
+    handler.setFormatter(NeedingJob())
+    in_task.run(current_job.set, SimpleNamespace(kind="render"))
+    assert "render" in in_task.run(TaskFormatter(handler, 0).format, logging.makeLogRecord({"msg": {}})).echo

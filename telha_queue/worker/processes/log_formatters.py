@@ -4,7 +4,7 @@ Only that text has the task's context, but only the worker's formatter has what 
 such as secrets to redact. The text is therefore used only if:
 
 - both formatters have the same state, as far as `describe` can find it;
-- both treat the text alike when they get it as a message, which detects other secrets that are redacted there;
+- both treat the text alike when they get it as a message, which detects secrets that `describe` misses;
 - the text shows no word of the record that the worker's formatter hides.
 
 Otherwise the worker formats the record. If its formatter raises, as one that needs the task's objects does, the state
@@ -24,6 +24,7 @@ from functools import cache
 from itertools import takewhile
 from typing import Any, NamedTuple
 
+from telha_queue.worker.logs import current_job
 from telha_queue.worker.processes.formatter_state import describe
 
 _Format = Callable[[logging.LogRecord], str]
@@ -75,7 +76,9 @@ class TaskFormatter:
             self._described_calls.add(call)
         if not isinstance(text, str):
             return None
-        echo = Context().run(_echo, self._copy.format, record, text)  # the worker's echo lacks the task's context too
+        as_in_worker = Context()
+        as_in_worker.run(current_job.set, current_job.get())
+        echo = as_in_worker.run(_echo, self._copy.format, record, text)
         return Formatted(text, self._workers_formatter_id, list(self._state), echo)
 
 
@@ -87,22 +90,28 @@ def _format_copy(format_record: _Format, record: logging.LogRecord, **changes: o
 
 
 def _echo(format_record: _Format, record: logging.LogRecord, text: str) -> str:
-    """Format `text` as the record's message, and return that part of the output. Returns "" if it has none.
+    """Return how a formatter prints `text` as the record's message, or "" if it omits the message or raises.
 
-    Case and white space are ignored, because a formatter may change them. If it cuts the message, only the unchanged
-    start is returned, because other fields may follow.
+    If the formatter cuts the message, only the unchanged start is returned, because other fields may follow.
     """
     message = " ".join([_DELIMITER, *text.splitlines(), _DELIMITER])
-    msg = {**record.msg, **dict.fromkeys(_MESSAGE_KEYS, message)} if isinstance(record.msg, dict) else message
+    msg: object = message
+    if isinstance(record.msg, dict):
+        msg = {"echo": message, **record.msg, **{key: message for key in _MESSAGE_KEYS if key in record.msg}}
     try:
         printed = _format_copy(format_record, record, msg=msg, args=(), exc_info=None, exc_text=None)
-        _, echo, *rest = "".join(printed.lower().split()).split(_DELIMITER, 2)
+        _, echo, *rest = _without_layout(printed).split(_DELIMITER, 2)
     except Exception:  # noqa: BLE001  # a delimiter is missing, or the formatter expects another kind of message
         return ""
     if rest:
         return echo
-    pairs = zip(echo, "".join(text.lower().split()), strict=False)
+    pairs = zip(echo, _without_layout(text), strict=False)
     return "".join(shown for shown, _ in takewhile(lambda pair: pair[0] == pair[1], pairs))
+
+
+def _without_layout(text: str) -> str:
+    """Remove case, white space and the backslashes of escapes, which a formatter may change or add."""
+    return "".join(text.lower().replace("\\", "").split())
 
 
 def _copy_containers(value: Any, change: Callable[[object], object] = lambda item: item) -> Any:
