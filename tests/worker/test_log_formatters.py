@@ -191,12 +191,12 @@ request = ContextVar("request", default="-")
 
 class Cutting(logging.Formatter):
     def format(self, record):
-        message = record.msg["event"] if isinstance(record.msg, dict) else record.msg
+        message = record.msg.get("event", "") if isinstance(record.msg, dict) else record.msg
         secret = getattr(logging.getLogger("cutting"), "secret", "unknown")  # which `describe` cannot find
         return f"{request.get()} {message}".replace(secret, "***")[:30]
 
 
-@pytest.mark.parametrize("wrap", [str, lambda text: {"event": text}], ids=["text", "dict"])
+@pytest.mark.parametrize("wrap", [str, lambda text: {"event": text}, lambda text: {}], ids=["text", "dict", "empty"])
 @pytest.mark.parametrize(("context", "start"), [("public", "public"), ("hunter2", "-")])
 def test_cut_line_keeps_a_context_without_secrets(tmp_path, monkeypatch, wrap, context, start):
     handler, in_task = RotatingFileHandler(tmp_path / "log"), Context()
@@ -216,7 +216,7 @@ class NeedingJob(logging.Formatter):
         return str(dict(kind=current_job.get().kind, message="", **record.msg))
 
 
-def test_echo_has_the_job_as_in_the_worker_and_adds_no_usual_key():
+def test_echo_has_the_job_as_in_the_worker_even_if_one_key_is_refused():
     handler, in_task = logging.Handler(), Context()
     handler.setFormatter(NeedingJob())
     in_task.run(current_job.set, SimpleNamespace(kind="render"))

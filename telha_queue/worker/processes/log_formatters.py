@@ -40,8 +40,8 @@ _MARKERS: dict[type, object] = {str: "qzxj", int: 7391537}
 """By type, a value that is rare in ordinary text. The string is short, because a formatter may cut its fields."""
 _DELIMITER = "jxzq"
 """Surrounds the message in `_echo`."""
-_MESSAGE_KEYS = "event", "message", "msg"
-"""Where formatters look for the text of a message that is a dict."""
+_ECHO_KEYS = "event", "message", "msg", "echo"
+"""The usual keys of a dict message's text, and one that stands for any other field."""
 _STANDARD_FIELDS = {*vars(logging.LogRecord("", 0, "", 0, "", (), None)), "message", "asctime"}
 _FIELDS_WITHOUT_SECRETS = _STANDARD_FIELDS - {"msg", "exc_text", "stack_info"}
 _remembered: dict[int, object] = {}
@@ -90,14 +90,18 @@ def _format_copy(format_record: _Format, record: logging.LogRecord, **changes: o
 
 
 def _echo(format_record: _Format, record: logging.LogRecord, text: str) -> str:
-    """Return how a formatter prints `text` as the record's message, or "" if it omits the message or raises.
-
-    If the formatter cuts the message, only the unchanged start is returned, because other fields may follow.
-    """
+    """Return how a formatter prints `text` as the record's message or, if that is a dict, under each of some keys."""
     message = " ".join([_DELIMITER, *text.splitlines(), _DELIMITER])
-    msg: object = message
-    if isinstance(record.msg, dict):
-        msg = {"echo": message, **record.msg, **{key: message for key in _MESSAGE_KEYS if key in record.msg}}
+    if not isinstance(record.msg, dict):
+        return _delimited_output(format_record, record, message, text)
+    return " ".join(_delimited_output(format_record, record, {**record.msg, key: message}, text) for key in _ECHO_KEYS)
+
+
+def _delimited_output(format_record: _Format, record: logging.LogRecord, msg: object, text: str) -> str:
+    """Return what a formatter prints for the delimited `text` in `msg`, or "" if it omits that or raises.
+
+    If the formatter cuts the text, only the unchanged start is returned, because other fields may follow.
+    """
     try:
         printed = _format_copy(format_record, record, msg=msg, args=(), exc_info=None, exc_text=None)
         _, echo, *rest = _without_layout(printed).split(_DELIMITER, 2)
