@@ -92,9 +92,9 @@ def _format_copy(format_record: _Format, record: logging.LogRecord, **changes: o
 def _echo(format_record: _Format, record: logging.LogRecord, text: str) -> str:
     """Return how a formatter prints `text` as the record's message or, if that is a dict, under each of some keys."""
     message = " ".join([_DELIMITER, *text.splitlines(), _DELIMITER])
-    if not isinstance(record.msg, dict):
-        return _delimited_output(format_record, record, message, text)
-    return " ".join(_delimited_output(format_record, record, {**record.msg, key: message}, text) for key in _ECHO_KEYS)
+    variants = [{**record.msg, key: message} for key in _ECHO_KEYS] if isinstance(record.msg, dict) else [message]
+    # Equal outputs count once, because some dicts reach the worker as strings.
+    return " ".join(dict.fromkeys(_delimited_output(format_record, record, msg, text) for msg in variants))
 
 
 def _delimited_output(format_record: _Format, record: logging.LogRecord, msg: object, text: str) -> str:
