@@ -221,3 +221,10 @@ def test_echo_has_the_job_as_in_the_worker_even_if_one_key_is_refused():
     handler.setFormatter(NeedingJob())
     in_task.run(current_job.set, SimpleNamespace(kind="render"))
     assert "render" in in_task.run(TaskFormatter(handler, 0).format, logging.makeLogRecord({"msg": {}})).echo
+
+
+@pytest.mark.parametrize("formatter", [Cutting(), logging.Formatter("%(message).60s")], ids=["one key", "whole"])
+def test_dict_message_has_the_same_echo_as_its_string(formatter):
+    message = {"text": "." * 300}
+    echoes = [_echo(formatter.format, logging.makeLogRecord({"msg": msg}), "line") for msg in (message, str(message))]
+    assert echoes == ["line", "line"]

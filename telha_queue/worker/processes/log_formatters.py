@@ -92,9 +92,11 @@ def _format_copy(format_record: _Format, record: logging.LogRecord, **changes: o
 def _echo(format_record: _Format, record: logging.LogRecord, text: str) -> str:
     """Return how a formatter prints `text` as the record's message or, if that is a dict, under each of some keys."""
     message = " ".join([_DELIMITER, *text.splitlines(), _DELIMITER])
-    variants = [{**record.msg, key: message} for key in _ECHO_KEYS] if isinstance(record.msg, dict) else [message]
+    variants: list[object] = [message]
+    if isinstance(record.msg, dict):  # the key comes first, because a formatter may cut the message
+        variants = [{key: None, **record.msg} | {key: message} for key in _ECHO_KEYS]
     # Equal outputs count once, because some dicts reach the worker as strings.
-    return " ".join(dict.fromkeys(_delimited_output(format_record, record, msg, text) for msg in variants))
+    return "".join(dict.fromkeys(_delimited_output(format_record, record, msg, text) for msg in variants))
 
 
 def _delimited_output(format_record: _Format, record: logging.LogRecord, msg: object, text: str) -> str:
