@@ -13,7 +13,7 @@ from tests.postgres.activity import wait_until_blocked
 from tests.postgres.engines import NOW
 from tests.postgres.schemas import create_schema
 from tests.postgres.test_limits import ACME, lease, race
-from tests.postgres.test_plans import rows_read
+from tests.postgres.test_plans import drop_dead_entries, rows_read
 
 ALL_ROWS = """
 SELECT sum(pg_stat_get_xact_tuples_returned(oid))::bigint FROM pg_class
@@ -198,7 +198,7 @@ def test_windows_overrides_and_oversized_jobs_are_not_read(postgres_url, clock, 
             (by,),
         )
         assert lease(queue) == []
-        queue.database.write("REINDEX SCHEMA {schema}")  # drops dead entries
+        drop_dead_entries(queue.database)
         if statistics == "current":
             queue.database.write("ANALYZE")
         assert 0 < rows_read(queue._engine, run_jobs, ALL_ROWS) < 600
@@ -217,7 +217,7 @@ def test_saturated_keys_are_not_visited(queue, by, is_kept):
         add(queue, 30, **key)
     assert len(lease(queue, 1000, None, kinds="embed")) == (150 if is_kept else 300)
     add(queue, 7, group="free")
-    queue.database.write("REINDEX SCHEMA {schema}")
+    drop_dead_entries(queue.database)
     leased = []
     assert rows_read(queue._engine, lambda: leased.extend(lease(queue, 5, None, kinds="embed")), ALL_ROWS) < 100
     assert costs_of(leased) == [7]

@@ -7,7 +7,7 @@ from telha_queue.testing import ManualClock
 from tests.postgres.engines import NOW
 from tests.postgres.test_budgets import ALL_ROWS, add, costs_of
 from tests.postgres.test_limits import ACME, lease
-from tests.postgres.test_plans import rows_read
+from tests.postgres.test_plans import drop_dead_entries, rows_read
 
 pytestmark = pytest.mark.matrix
 
@@ -25,7 +25,7 @@ def queue(postgres_url):
 
 
 def read_by(queue, work, query=ALL_ROWS):
-    queue.database.write("REINDEX SCHEMA {schema}")  # drops dead entries
+    drop_dead_entries(queue.database)
     return rows_read(queue._engine, work, query)
 
 

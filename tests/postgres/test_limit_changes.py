@@ -13,7 +13,7 @@ from tests.postgres.engines import ids_of
 from tests.postgres.schemas import create_schema
 from tests.postgres.test_limit_costs import ENTRIES, rows_in
 from tests.postgres.test_limits import ACME, add, lease, open_queue
-from tests.postgres.test_plans import rows_read
+from tests.postgres.test_plans import drop_dead_entries, rows_read
 
 OTHER = Scope.named("other")
 JOB_ENTRIES = ENTRIES + "AND relname ~ '^(job|lane|parked_job)' AND relname !~ '^job_limit'"
@@ -45,7 +45,7 @@ def test_a_change_leaves_other_kinds_alone(queue):
         pass
     assert rows_in(queue, "parked_job") == 200
     for name, change in CHANGES.items():
-        queue._engine.database.write("REINDEX SCHEMA {schema}")  # drops dead entries
+        drop_dead_entries(queue._engine.database)
         assert rows_read(queue._engine, partial(change, queue), JOB_ENTRIES) < 100, name
         assert rows_read(queue._engine, partial(lease, queue), JOB_ENTRIES) < 100, name
 

@@ -8,6 +8,7 @@ from telha_queue import JobSpec, QueueConfig, Scope, connect
 from telha_queue.errors import BacklogFull
 from tests.postgres.activity import wait_until_blocked
 from tests.postgres.engines import NOW
+from tests.postgres.test_plans import drop_dead_entries
 
 ACME = Scope.named("acme")
 ROWS_READ = """
@@ -177,7 +178,7 @@ def test_saturated_keys_are_not_read(queue, statistics):
     add(queue, ["busy"] * 1000)
     add(queue, [str(number // 2) for number in range(1000)])
     assert len(lease(queue, 1000)) == 501
-    database.write("REINDEX SCHEMA {schema}")  # drops dead entries
+    drop_dead_entries(database)
     if statistics == "current":
         database.write(f"ANALYZE {tables}")
     assert 0 < database.transaction(run_jobs) < 450

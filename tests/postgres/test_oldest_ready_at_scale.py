@@ -6,7 +6,7 @@ from telha_queue import JobSpec, Scope, connect
 from telha_queue.testing import ManualClock
 from tests.postgres.engines import NOW
 from tests.postgres.test_budgets import ALL_ROWS
-from tests.postgres.test_plans import ACME, rows_read
+from tests.postgres.test_plans import ACME, drop_dead_entries, rows_read
 
 pytestmark = pytest.mark.matrix
 
@@ -17,7 +17,7 @@ def assert_linear_reads(queue):
     def check():
         assert queue.oldest_ready() is None
 
-    queue.database.write("REINDEX SCHEMA {schema}")  # drops dead entries
+    drop_dead_entries(queue.database)
     assert 0 < rows_read(queue._engine, check, ALL_ROWS) / KEYS < 100
 
 

@@ -8,6 +8,7 @@ from telha_queue import JobSpec, Scope, connect
 from telha_queue.job import JobState, position_at
 from telha_queue.model.transitions import Operation
 from telha_queue.search import JobFilter
+from tests.polling import wait_until
 from tests.postgres.engines import NOW, OTHER_SCOPE, SCOPE, enqueue, ids_of, lease, open_engine, token_of
 
 WORK = """
@@ -17,8 +18,17 @@ WHERE relnamespace = $1::text::regnamespace AND relname LIKE 'job%'
 SCANS = """
 SELECT sum(pg_stat_get_xact_numscans(oid))::bigint FROM pg_class WHERE relnamespace = $1::text::regnamespace
 """
+OTHER_TRANSACTIONS = """
+SELECT pid FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND (backend_xid IS NOT NULL OR backend_xmin IS NOT NULL)
+"""
 ACME = Scope.named("acme")
 MAIL = (("mail", True),)
+
+
+def drop_dead_entries(database):
+    """Rebuild the indexes. They would keep what another transaction, such as autovacuum's, can still see."""
+    wait_until(lambda: not database.read(OTHER_TRANSACTIONS))
+    database.write("REINDEX SCHEMA {schema}")
 
 
 def rows_read(engine, work, query=WORK):
