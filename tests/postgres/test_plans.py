@@ -26,7 +26,7 @@ MAIL = (("mail", True),)
 
 
 def drop_dead_entries(database):
-    """Rebuild the indexes. They would keep what another transaction, such as autovacuum's, can still see."""
+    """Rebuild the indexes once no other transaction, such as autovacuum's, can see the dead rows."""
     wait_until(lambda: not database.read(OTHER_TRANSACTIONS))
     database.write("REINDEX SCHEMA {schema}")
 

@@ -224,7 +224,7 @@ def test_echo_has_the_job_as_in_the_worker_even_if_one_key_is_refused():
 
 
 @pytest.mark.parametrize("formatter", [Cutting(), logging.Formatter("%(message).60s")], ids=["one key", "whole"])
-def test_dict_message_has_the_same_echo_as_its_string(formatter):
+def test_dict_message_has_the_same_echo_as_its_string_if_the_text_fits(formatter):
     message = {"text": "." * 300}
     echoes = [_echo(formatter.format, logging.makeLogRecord({"msg": msg}), "line") for msg in (message, str(message))]
     assert echoes == ["line", "line"]
