@@ -5,6 +5,12 @@ import sys
 
 import pytest
 
+
+def run_script(source, directory):
+    (directory / "tasks.py").write_text(source, encoding="utf-8")
+    subprocess.run([sys.executable, "tasks.py"], cwd=directory, check=True, timeout=120)
+
+
 SETTINGS = """
 import dataclasses, functools
 
@@ -128,8 +134,7 @@ FROM_WORKER = {
 @pytest.mark.matrix
 def test_task_formats_until_the_worker_sets_something_that_the_formatter_reads(tmp_path):
     (tmp_path / "settings.py").write_text(SETTINGS)
-    (tmp_path / "tasks.py").write_text(SCRIPT)
-    subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
+    run_script(SCRIPT, tmp_path)
     later_lines = {f"{line}-{holder}": FROM_WORKER[line] for line in FROM_WORKER for holder in HOLDERS.split()}
     later_lines |= {f"{line}-dynamic": FROM_WORKER[line] for line in ("message", "extra")}
     later_lines |= {f"{line}-unset": ["r1 u7 called hunter2"] for line in FROM_WORKER}
@@ -195,8 +200,7 @@ if __name__ == "__main__":
 
 @pytest.mark.matrix
 def test_secret_in_the_context_stays_hidden_wherever_the_worker_keeps_it(tmp_path):
-    (tmp_path / "tasks.py").write_text(CONTEXT_SCRIPT)
-    subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
+    run_script(CONTEXT_SCRIPT, tmp_path)
     logs = sorted(tmp_path.glob("*.log"))
     assert len(logs) == 16
     for log in logs:
@@ -238,8 +242,7 @@ if __name__ == "__main__":
 
 @pytest.mark.matrix
 def test_field_that_only_the_worker_redacts_by_key_or_value_stays_out_of_json(tmp_path):
-    (tmp_path / "tasks.py").write_text(FIELDS_SCRIPT, encoding="utf-8")
-    subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
+    run_script(FIELDS_SCRIPT, tmp_path)
     assert (tmp_path / "shop.log").read_text().splitlines() == ['["r1", "public"]', '["-", "***"]', '["-", "***"]']
 
 
@@ -278,8 +281,7 @@ if __name__ == "__main__":
 
 @pytest.mark.matrix
 def test_secret_that_is_redacted_only_as_a_string_stays_hidden(tmp_path):
-    (tmp_path / "tasks.py").write_text(STRINGS_SCRIPT)
-    subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
+    run_script(STRINGS_SCRIPT, tmp_path)
     texts = "argument", "extra", "raised OSError:"
     expected = [f"r1 {text} public" for text in texts] + [f"- {text} ***" for text in texts]
     assert (tmp_path / "shop.log").read_text().splitlines() == expected
