@@ -494,8 +494,8 @@ class Worker:
         It waits for partial batches and for the suspects of a crash that it has released, but not for other jobs that
         are delayed, in backoff or paused indefinitely. With `wait_for_limits`, it also waits for throttled jobs, and
         for those that a limit, a cooldown or a timed pause holds back, unless they are oversized; a token then needs
-        `read:work_item`. Returns False on timeout or if the worker is not running. No workflow lingers meanwhile.
-        It first waits until a new worker has reclaimed the jobs of dead workers on this machine.
+        `read:work_item`. Returns False on timeout, or once the worker has stopped or can no longer lease. No workflow
+        lingers meanwhile. It first waits until a new worker has reclaimed the jobs of dead workers on this machine.
         """
         deadline = time.monotonic() + min(to_secs(timeout_secs), threading.TIMEOUT_MAX)
         with self._worker_lingering.suspended():
@@ -504,7 +504,7 @@ class Worker:
     def _await_idle(self, deadline: float, wait_for_limits: bool) -> bool:
         self._reclaimer.await_first_pass(deadline - time.monotonic())  # it may make retries and reactions due
         leased_at_last_pass = None
-        while self._poller.is_alive and self._slots.wait_drained(deadline - time.monotonic(), self._should_abort):
+        while self._poller.is_polling and self._slots.wait_drained(deadline - time.monotonic(), self._should_abort):
             self._suspects.wait()
             jobs_leased, remaining_secs = self._slots.jobs_leased, deadline - time.monotonic()
             if remaining_secs <= 0:
@@ -518,7 +518,7 @@ class Worker:
             is_drained = self._slots.wait_drained(0)
             if not found_jobs and is_drained and self._slots.jobs_leased == jobs_leased:
                 if not self._worker_postponed.is_needed or leased_at_last_pass == jobs_leased:
-                    return self._poller.is_alive
+                    return self._poller.is_polling
                 self._worker_postponed.enqueue()  # poll again regardless: its thread may have just enqueued a job
                 leased_at_last_pass = jobs_leased
         return False
@@ -529,12 +529,8 @@ class Worker:
             return False
         job, reasons = found
         while not self._worker_lifecycle.has_stopped.wait(DONE_CHECK_SECS) and time.monotonic() < deadline:
-            if (
-                not reasons
-                or self._worker_lifecycle.is_stopped
-                or self._should_abort()
-                or self._backlog.reasons(job) != reasons
-            ):
+            is_ending = not self._poller.is_polling or self._should_abort()
+            if not reasons or is_ending or self._backlog.reasons(job) != reasons:
                 break
         return True
 
@@ -543,7 +539,8 @@ class Worker:
         self._stop_sequence.deadline.hurry()
 
     def _should_abort(self) -> bool:
-        return self._stop_sequence.deadline.is_hurried
+        """Whether to stop waiting for jobs. After `stop`, an outcome that it could not write stays pending."""
+        return self._stop_sequence.deadline.is_hurried or self._worker_lifecycle.has_stopped.is_set()
 
     def __enter__(self) -> Self:
         self.start()

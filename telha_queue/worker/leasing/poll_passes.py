@@ -62,10 +62,10 @@ class PollPasses:
         """Wait for the pass of the latest request. Returns False on timeout or after `stop`."""
         return self._reaper is None or self._reaper.wait_pass(self._beyond, timeout_secs)
 
-    def stop(self) -> None:
-        """End the thread, and wait for its current pass."""
+    def stop(self, timeout_secs: float | None = None) -> None:
+        """End the thread, and wait for its current pass, by default without a time limit."""
         if self._reaper is not None:
-            self._reaper.stop()
+            self._reaper.stop(timeout_secs)
 
     def reap_expired(self, now_us: int | None = None) -> ReapReport:
         """Run a pass for the thread. The report is empty, which leaves a backlog to the queue's reaper."""

@@ -157,12 +157,18 @@ class Poller:
 
         A call blocks for as long as the process that owns the queue is suspended, and so does waking the thread.
         """
-        self._stopping.set()
+        self._end_polling()
         self._slots.notify()  # bumps the version, so the thread checks the flag before it sleeps again
         try:
             self._waker.start()
         except RuntimeError:  # out of threads, or Python 3.12 at exit
             self.wake()
+
+    def _end_polling(self) -> None:
+        """Allow no further poll, and release the callers that wait for one."""
+        self._stopping.set()
+        with self._poll_finished:
+            self._poll_finished.notify_all()
 
     def join(self, limit_secs: float = math.inf, until: Callable[[], bool] = lambda: False) -> bool:
         """Wait for the end of leasing after `stop`, like `StopDeadline.wait`."""
@@ -171,11 +177,17 @@ class Poller:
     def abandon(self) -> None:
         """Make the blocked call release any jobs that it still leases."""
         self._leaser.abandon()
+        self._passes.stop(timeout_secs=0)  # the blocked thread cannot, and `poll_now` may be waiting for a pass
         log.warning("the queue does not respond; stopping without waiting for it")
 
     @property
     def is_alive(self) -> bool:
         return self._thread.is_alive()
+
+    @property
+    def is_polling(self) -> bool:
+        """False once leasing has ended, even if the thread is still blocked in a call."""
+        return self.is_alive and not self._stopping.is_set()
 
     def wake(self) -> None:
         """Interrupt the wait for jobs."""
@@ -202,7 +214,7 @@ class Poller:
             self.interrupt()
 
     def poll_now(self, timeout_secs: float) -> bool:
-        """Request a new poll and wait for it. Returns True if it leased a job or did not finish in time.
+        """Request a new poll and wait for it. Returns True if it leased a job, timed out or leasing ended first.
 
         If the poll asks for a reaper pass, this also waits for that, and for a poll that sees the reclaimed jobs.
         """
@@ -218,15 +230,14 @@ class Poller:
             target = self._polls_started + 1
             self._poll_requested = True
             self.interrupt()
-            is_finished = self._poll_finished.wait_for(
-                lambda: self._polls_finished >= target or not self.is_alive, timeout_secs
-            )
-            return self._found_jobs or not is_finished
+            self._poll_finished.wait_for(lambda: self._polls_finished >= target or not self.is_polling, timeout_secs)
+            return self._found_jobs or self._polls_finished < target
 
     def _run(self) -> None:
         try:
             self._poll_until_stopped()
         finally:
+            self._end_polling()
             self.refills.close()
             if self._batches is not None:
                 self._batches.release_all()

@@ -68,7 +68,7 @@ class Reclaimer:
         self._directory: LockDirectory | None = None
         self.lock_file: LockFile | None = None
         self._stopping = threading.Event()
-        self._has_made_pass = threading.Event()
+        self._first_pass_ended = threading.Event()
         self._thread = threading.Thread(target=self._run, name="telha-reclaimer", daemon=True)
 
     def open(self, worker_id: str, all_jobs: Callable[[], Sequence[RunningJob]], search: Search | None) -> None:
@@ -94,9 +94,9 @@ class Reclaimer:
                 self._thread.start()
 
     def await_first_pass(self, timeout_secs: float) -> None:
-        """Wait for the pass that reclaims the leases of workers that died before this one started."""
+        """Wait for the pass that reclaims the leases of workers that died before this one started, or for `stop`."""
         if self._thread.is_alive():
-            self._has_made_pass.wait(timeout_secs)
+            self._first_pass_ended.wait(timeout_secs)
 
     def stop(self, deadline: StopDeadline, *, has_leases: bool) -> None:
         """End the thread. A worker that has leases keeps its lock, because their handlers may still be running."""
@@ -104,6 +104,7 @@ class Reclaimer:
         if self.lock_file is not None and not has_leases:
             self.lock_file.remove()
         deadline.join(self._thread, _STOP_TIMEOUT_SECS)
+        self._first_pass_ended.set()  # the thread may be blocked in a call
 
     def _run(self) -> None:
         assert self._directory is not None
@@ -111,7 +112,7 @@ class Reclaimer:
             with suppress(OSError, MemoryError):  # even a worker that stops at once makes one pass
                 self._reclaim_all(self._directory)
         finally:
-            self._has_made_pass.set()
+            self._first_pass_ended.set()
         with suppress(OSError):  # after that pass, since a worker may have died a week after its last lease
             self._directory.remove_stale()
         while not self._stopping.wait(INTERVAL_SECS):

@@ -125,7 +125,9 @@ class RunLoop:
         return True
 
     def _report_idle(self, is_idle: threading.Event, wait_for_limits: bool) -> None:
-        while self.poller.is_alive and not (self.lifecycle.is_stopped or self.deadline.is_hurried or is_idle.is_set()):
+        while self.poller.is_polling and not (
+            self.lifecycle.is_stopped or self.deadline.is_hurried or is_idle.is_set()
+        ):
             with suppress(JobError):  # the poller reports it
                 if self.worker.wait_idle(wait_for_limits=wait_for_limits):
                     is_idle.set()

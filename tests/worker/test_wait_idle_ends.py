@@ -1,0 +1,108 @@
+"""`wait_idle` ends with the worker, whatever it is waiting for."""
+
+import math
+import threading
+from unittest.mock import Mock
+
+import pytest
+
+from telha_queue import Queue, QueueConfig, Scope
+from telha_queue.errors import StorageError, StoreClosed, Unauthenticated
+from telha_queue.testing import memory_queue
+from telha_queue.worker import Worker, task
+from telha_queue.worker.leasing.poll_passes import PollPasses
+from telha_queue.worker.leasing.poller import Poller
+from telha_queue.worker.leasing.reclaimer import Reclaimer
+from telha_queue.worker.slots import Slots
+
+quick = task("x")(lambda job: None)
+
+
+@pytest.fixture(autouse=True)
+def short_stop(monkeypatch):
+    monkeypatch.setattr("telha_queue.worker.execution.stop_deadline.LOCAL_IDLE_SECS", 0.1)
+
+
+@pytest.fixture
+def hang():
+    """A call that blocks until the test has ended."""
+    has_ended = threading.Event()
+
+    def call(*args, **options):
+        has_ended.wait()
+        raise StoreClosed("the test has ended")
+
+    yield Mock(side_effect=call)
+    has_ended.set()
+
+
+@pytest.fixture
+def start_waiting(monkeypatch, wait_until):
+    """Call `wait_idle` in a thread until it reaches a method. Returns the list that gets its result."""
+
+    def start(worker, owner, name):
+        results, callers, method = [], set(), getattr(owner, name)
+        monkeypatch.setattr(owner, name, lambda *args: (callers.add(threading.current_thread()), method(*args))[1])
+        thread = threading.Thread(target=lambda: results.append(worker.wait_idle(math.inf)), daemon=True)
+        thread.start()
+        wait_until(lambda: thread in callers)
+        return results
+
+    return start
+
+
+@pytest.mark.parametrize("is_hung", [False, True], ids=["failing", "hung"])
+def test_stop_ends_the_wait_for_a_poll(monkeypatch, start_waiting, wait_until, hang, is_hung):
+    with memory_queue() as queue:
+        lease_many = hang if is_hung else Mock(side_effect=StorageError("down"))
+        monkeypatch.setattr(queue, "lease_many", lease_many)
+        with Worker(queue, tasks=[quick]) as worker:
+            wait_until(lambda: lease_many.called)
+            results = start_waiting(worker, Poller, "interrupt")
+        wait_until(lambda: results == [False])
+        assert worker.wait_idle(math.inf) is False
+
+
+@pytest.mark.parametrize("error", [Unauthenticated("revoked"), StoreClosed("closed")], ids=["revoked", "closed"])
+def test_end_of_leasing_ends_the_wait_for_a_poll(monkeypatch, wait_until, start_waiting, error):
+    with memory_queue() as queue, Worker(queue, tasks=[quick]) as worker:
+        wait_until(lambda: worker._poller._is_asleep)
+        monkeypatch.setattr(queue, "lease_many", Mock(side_effect=error))
+        results = start_waiting(worker, Poller, "interrupt")
+        wait_until(lambda: results == [False])
+
+
+def test_stop_ends_the_wait_for_an_outcome(monkeypatch, start_waiting, wait_until, hang):
+    with memory_queue() as queue:
+        queue.enqueue(Scope.SYSTEM, "x")
+        monkeypatch.setattr(queue, "finish_many", hang)
+        with Worker(queue, tasks=[quick], grace_secs=0) as worker:
+            wait_until(lambda: hang.called)
+            results = start_waiting(worker, Slots, "wait_drained")
+        wait_until(lambda: results == [False])
+
+
+def test_stop_ends_the_wait_for_a_reaper_pass(monkeypatch, start_waiting, wait_until, hang, clock):
+    with memory_queue(QueueConfig(lease_grace_secs=1), clock=clock) as queue:
+        queue.enqueue(Scope.SYSTEM, "x")
+        queue.lease_next(Scope.SYSTEM, worker_id="gone", lease_ttl_secs=10)
+        monkeypatch.setattr(queue, "start_reaper", lambda: None)
+        monkeypatch.setattr(queue, "reap_expired", hang)
+        with Worker(queue, tasks=[quick]) as worker:
+            wait_until(lambda: worker._poller._is_asleep)
+            clock.advance(secs=11)
+            results = start_waiting(worker, PollPasses, "wait")
+            monkeypatch.setattr(queue, "lease_many", hang)
+            worker._poller.interrupt()
+            wait_until(lambda: hang.call_count == 2)
+        wait_until(lambda: results == [False])
+
+
+def test_stop_ends_the_wait_for_the_search_for_dead_workers(monkeypatch, start_waiting, wait_until, tmp_path):
+    may_search = threading.Event()
+    monkeypatch.setattr(Reclaimer, "_reclaim_all", lambda *args: may_search.wait())
+    with Queue.open(tmp_path / "jobs") as queue:
+        with Worker(queue, tasks=[quick]) as worker:
+            results = start_waiting(worker, Reclaimer, "await_first_pass")
+        wait_until(lambda: results == [False])
+        may_search.set()
