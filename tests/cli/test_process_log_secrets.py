@@ -285,3 +285,39 @@ def test_secret_that_is_redacted_only_as_a_string_stays_hidden(tmp_path):
     texts = "argument", "extra", "raised OSError:"
     expected = [f"r1 {text} public" for text in texts] + [f"- {text} ***" for text in texts]
     assert (tmp_path / "shop.log").read_text().splitlines() == expected
+
+
+QUEUED_SCRIPT = """
+import logging, multiprocessing, queue
+from logging.handlers import QueueHandler, QueueListener, RotatingFileHandler
+from telha_queue import App
+
+app, log, records = App("jobs"), logging.getLogger("shop"), queue.SimpleQueue()
+
+class Lines(logging.Formatter):
+    def format(self, record):
+        return f"{record.getMessage()} in the {'task' if multiprocessing.parent_process() else 'worker'}"
+
+handler, queued = RotatingFileHandler("shop.log"), QueueHandler(records)
+handler.setFormatter(Lines())
+for each in handler, queued:
+    each.addFilter(bool)
+log.addHandler(queued)
+
+@app.task(process=True)
+def render():
+    log.warning("formatted")
+
+if __name__ == "__main__":
+    listener = QueueListener(records, handler)
+    listener.start()
+    with app.worker():
+        render.enqueue().result(60)
+    listener.stop()
+"""
+
+
+@pytest.mark.matrix
+def test_handler_behind_a_queue_handler_formats_only_in_the_worker(tmp_path):
+    run_script(QUEUED_SCRIPT, tmp_path)
+    assert (tmp_path / "shop.log").read_text() == "formatted in the worker\n"

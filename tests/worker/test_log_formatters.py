@@ -211,6 +211,40 @@ def test_cut_line_keeps_a_context_without_secrets(tmp_path, monkeypatch, wrap, c
     assert [line.split()[0] for line in (tmp_path / "log").read_text().splitlines()] == [start] * len(records)
 
 
+class Transforming(logging.Formatter):
+    def __init__(self, transform):
+        super().__init__()
+        self.transform = transform
+
+    def format(self, record):
+        secret = getattr(logging.getLogger("transforming"), "secret", "unknown")  # which `describe` cannot find
+        return f"{request.get()} {self.transform(record.msg.replace(secret, '***'))}"
+
+
+@pytest.mark.parametrize(
+    ("transform", "message", "line"),
+    [
+        (lambda text: text[:9], "key hunter2", "- key ***"),
+        (lambda text: text[-9:], "hunter2 key", "- *** key"),
+        (lambda text: text.encode().hex(), "hunter2", "- 2a2a2a"),
+        (lambda text: text[:9], "key public", "r1 key publi"),
+        (lambda text: text[-9:], "public key", "r1 ublic key"),
+        (lambda text: "omitted", "hunter2", "r1 omitted"),
+    ],
+    ids=["start", "end", "encoded", "public-start", "public-end", "omitted"],
+)
+def test_secret_stays_hidden_if_the_formatter_cuts_or_encodes_it(tmp_path, monkeypatch, transform, message, line):
+    handler, in_task = RotatingFileHandler(tmp_path / "log"), Context()
+    handler.setFormatter(Transforming(transform))
+    in_task.run(request.set, "r1")
+    record = logging.makeLogRecord({"msg": message})
+    formatted = in_task.run(TaskFormatter(handler, id(handler.formatter)).format, record)
+    monkeypatch.setattr(logging.getLogger("transforming"), "secret", "hunter2", raising=False)
+    formatted.emit(handler, record, copy(record))
+    handler.close()
+    assert (tmp_path / "log").read_text() == f"{line}\n"
+
+
 class NeedingJob(logging.Formatter):
     def format(self, record):
         return str(dict(kind=current_job.get().kind, message="", **record.msg))

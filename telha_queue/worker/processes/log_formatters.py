@@ -5,7 +5,8 @@ such as secrets to redact. The text is therefore used only if:
 
 - both formatters have the same state, as far as `describe` can find it;
 - both treat the text alike when they get it as a message, which detects secrets that `describe` misses;
-- the text shows no word of the record that the worker's formatter hides.
+- the text shows no word of the record that the worker's formatter hides, nor the start or end of one;
+- the formatter does not encode the message, which would defeat the previous two checks.
 
 Otherwise the worker formats the record. If its formatter raises, as one that needs the task's objects does, the state
 alone decides.
@@ -115,6 +116,16 @@ def _delimited_output(format_record: _Format, record: logging.LogRecord, msg: ob
     return "".join(shown for shown, _ in takewhile(lambda pair: pair[0] == pair[1], pairs))
 
 
+def _encodes_message(format_record: _Format, record: logging.LogRecord) -> bool:
+    """Whether a formatter's output depends on the message without containing it, as with Base64."""
+    marker = str(_MARKERS[str])
+    try:
+        without, printed = (_format_copy(format_record, record, msg=msg, args=()) for msg in ("", marker))
+    except Exception:  # noqa: BLE001  # it expects another kind of message
+        return False
+    return printed != without and marker not in printed.lower()
+
+
 def _without_layout(text: str) -> str:
     """Remove case, white space and the backslashes of escapes, which a formatter may change or add."""
     return "".join(text.lower().replace("\\", "").split())
@@ -165,6 +176,7 @@ class Formatted(NamedTuple):
                 has_same_state()
                 and _echo(worker_format, as_sent, self.text) == self.echo
                 and not self._shows_hidden_word(worker_text, worker_format, as_sent)
+                and (bool(self.echo) or not _encodes_message(worker_format, as_sent))  # an echo is readable text
             )
 
         def format_record(given: logging.LogRecord) -> str:
@@ -199,8 +211,10 @@ class Formatted(NamedTuple):
         worker_words, task_words = _words_of(worker_text), _words_of(_COLOR.sub(" ", self.text))
 
         def is_only_in_task(word: str) -> bool:
-            is_short = word.isascii() and len(word) < _MIN_SUBSTRING_LENGTH
-            return word in (task_words if is_short else self.text) and word not in worker_text
+            if word.isascii() and len(word) < _MIN_SUBSTRING_LENGTH:
+                return word in task_words and word not in worker_text
+            parts = word, word[:_MIN_SUBSTRING_LENGTH], word[-_MIN_SUBSTRING_LENGTH:]  # a formatter may cut the word
+            return any(part in self.text and part not in worker_text for part in parts)
 
         def mark(value: object) -> object:
             words = _words_of(str(value)) - worker_words if type(value) in _MARKERS else ()
