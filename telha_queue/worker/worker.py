@@ -494,8 +494,11 @@ class Worker:
         It waits for partial batches and for the suspects of a crash that it has released, but not for other jobs that
         are delayed, in backoff or paused indefinitely. With `wait_for_limits`, it also waits for throttled jobs, and
         for those that a limit, a cooldown or a timed pause holds back, unless they are oversized; a token then needs
-        `read:work_item`. Returns False on timeout, or once the worker has stopped or can no longer lease. No workflow
-        lingers meanwhile. It first waits until a new worker has reclaimed the jobs of dead workers on this machine.
+        `read:work_item`, and those reads may block or raise like any call to the queue. No workflow lingers meanwhile.
+        It first waits until a new worker has reclaimed the jobs of dead workers on this machine.
+
+        Returns False on timeout, or if the worker is not running or can no longer lease. If that happens during the
+        call, it returns once the running jobs have finished or `stop` has returned.
         """
         deadline = time.monotonic() + min(to_secs(timeout_secs), threading.TIMEOUT_MAX)
         with self._worker_lingering.suspended():
@@ -539,7 +542,7 @@ class Worker:
         self._stop_sequence.deadline.hurry()
 
     def _should_abort(self) -> bool:
-        """Whether to stop waiting for jobs. After `stop`, an outcome that it could not write stays pending."""
+        """Whether to stop waiting for jobs. An unwritten outcome stays pending even after `stop`."""
         return self._stop_sequence.deadline.is_hurried or self._worker_lifecycle.has_stopped.is_set()
 
     def __enter__(self) -> Self:

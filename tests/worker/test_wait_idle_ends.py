@@ -10,8 +10,8 @@ from telha_queue import Queue, QueueConfig, Scope
 from telha_queue.errors import StorageError, StoreClosed, Unauthenticated
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Worker, task
+from telha_queue.worker.leasing.limited_backlog import LimitedBacklog
 from telha_queue.worker.leasing.poll_passes import PollPasses
-from telha_queue.worker.leasing.poller import Poller
 from telha_queue.worker.leasing.reclaimer import Reclaimer
 from telha_queue.worker.slots import Slots
 
@@ -24,26 +24,40 @@ def short_stop(monkeypatch):
 
 
 @pytest.fixture
-def hang():
-    """A call that blocks until the test has ended."""
-    has_ended = threading.Event()
+def resume():
+    """An event that is set when the test has ended."""
+    event = threading.Event()
+    yield event
+    event.set()
+
+
+@pytest.fixture
+def hang(resume):
+    """A call that blocks, and then finds the queue closed."""
 
     def call(*args, **options):
-        has_ended.wait()
+        resume.wait()
         raise StoreClosed("the test has ended")
 
-    yield Mock(side_effect=call)
-    has_ended.set()
+    return Mock(side_effect=call)
 
 
 @pytest.fixture
 def start_waiting(monkeypatch, wait_until):
     """Call `wait_idle` in a thread until it reaches a method. Returns the list that gets its result."""
 
-    def start(worker, owner, name):
+    def start(worker, owner, name, **options):
         results, callers, method = [], set(), getattr(owner, name)
-        monkeypatch.setattr(owner, name, lambda *args: (callers.add(threading.current_thread()), method(*args))[1])
-        thread = threading.Thread(target=lambda: results.append(worker.wait_idle(math.inf)), daemon=True)
+
+        def note_caller(*args):
+            callers.add(threading.current_thread())
+            return method(*args)
+
+        def wait():
+            results.append(worker.wait_idle(math.inf, **options))
+
+        monkeypatch.setattr(owner, name, note_caller)
+        thread = threading.Thread(target=wait, daemon=True)
         thread.start()
         wait_until(lambda: thread in callers)
         return results
@@ -58,9 +72,24 @@ def test_stop_ends_the_wait_for_a_poll(monkeypatch, start_waiting, wait_until, h
         monkeypatch.setattr(queue, "lease_many", lease_many)
         with Worker(queue, tasks=[quick]) as worker:
             wait_until(lambda: lease_many.called)
-            results = start_waiting(worker, Poller, "interrupt")
+            results = start_waiting(worker, Slots, "notify")
         wait_until(lambda: results == [False])
         assert worker.wait_idle(math.inf) is False
+        assert worker._poller.poll_now(60)  # a poll that never ran has not found the queue empty
+
+
+def test_blocked_wake_delays_neither_the_timeout_nor_stop(monkeypatch, start_waiting, wait_until, hang, resume):
+    wake = Mock(side_effect=resume.wait)  # as while a directory's owner is suspended
+    with memory_queue() as queue:
+        monkeypatch.setattr(queue, "wait_ready", hang)
+        monkeypatch.setattr(queue, "wake", wake)
+        with Worker(queue, tasks=[quick]) as worker:
+            wait_until(lambda: hang.called)
+            results = start_waiting(worker, Slots, "notify")
+            wait_until(lambda: wake.called)
+            assert [worker.wait_idle(0.01) for _ in range(3)] == [False] * 3
+            assert wake.call_count == 1
+        wait_until(lambda: results == [False])
 
 
 @pytest.mark.parametrize("error", [Unauthenticated("revoked"), StoreClosed("closed")], ids=["revoked", "closed"])
@@ -68,8 +97,20 @@ def test_end_of_leasing_ends_the_wait_for_a_poll(monkeypatch, wait_until, start_
     with memory_queue() as queue, Worker(queue, tasks=[quick]) as worker:
         wait_until(lambda: worker._poller._is_asleep)
         monkeypatch.setattr(queue, "lease_many", Mock(side_effect=error))
-        results = start_waiting(worker, Poller, "interrupt")
+        results = start_waiting(worker, Slots, "notify")
         wait_until(lambda: results == [False])
+
+
+def test_revoked_token_ends_the_wait_for_a_limit(monkeypatch, wait_until, start_waiting, clock):
+    with memory_queue(clock=clock) as queue:
+        queue.set_limit("slow", rate=(1, 60))
+        queue.enqueue_many(Scope.SYSTEM, [quick.spec()] * 2)
+        with Worker(queue, tasks=[quick]) as worker:
+            assert worker.wait_idle()
+            results = start_waiting(worker, LimitedBacklog, "reasons", wait_for_limits=True)
+            monkeypatch.setattr(queue, "lease_many", Mock(side_effect=Unauthenticated("revoked")))
+            worker._poller.interrupt()
+            wait_until(lambda: results == [False])
 
 
 def test_stop_ends_the_wait_for_an_outcome(monkeypatch, start_waiting, wait_until, hang):
@@ -98,11 +139,9 @@ def test_stop_ends_the_wait_for_a_reaper_pass(monkeypatch, start_waiting, wait_u
         wait_until(lambda: results == [False])
 
 
-def test_stop_ends_the_wait_for_the_search_for_dead_workers(monkeypatch, start_waiting, wait_until, tmp_path):
-    may_search = threading.Event()
-    monkeypatch.setattr(Reclaimer, "_reclaim_all", lambda *args: may_search.wait())
+def test_stop_ends_the_wait_for_the_search_for_dead_workers(monkeypatch, start_waiting, wait_until, resume, tmp_path):
+    monkeypatch.setattr(Reclaimer, "_reclaim_all", lambda *args: resume.wait())
     with Queue.open(tmp_path / "jobs") as queue:
         with Worker(queue, tasks=[quick]) as worker:
             results = start_waiting(worker, Reclaimer, "await_first_pass")
         wait_until(lambda: results == [False])
-        may_search.set()

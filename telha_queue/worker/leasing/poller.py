@@ -135,7 +135,7 @@ class Poller:
         self.rejection: JobError | None = None
         """The server's permanent rejection that ended the thread, if any."""
         self._thread = threading.Thread(target=self._run, name="telha-poller", daemon=True)
-        self._waker = threading.Thread(target=self.wake, name="telha-wake", daemon=True)
+        self._threads_to_join = [self._thread]
 
     def check_access(self) -> None:
         """Raise the error with which the queue would reject this worker's leases."""
@@ -153,16 +153,19 @@ class Poller:
         self._thread.start()
 
     def stop(self) -> None:
-        """Stop leasing, without waiting for the thread to exit.
-
-        A call blocks for as long as the process that owns the queue is suspended, and so does waking the thread.
-        """
+        """Stop leasing, without waiting for the thread to exit."""
         self._end_polling()
         self._slots.notify()  # bumps the version, so the thread checks the flag before it sleeps again
+        self._threads_to_join.append(self._start_waker())
+
+    def _start_waker(self) -> threading.Thread:
+        """Call `wake` in a thread, because it blocks for as long as the process that owns the queue is suspended."""
+        waker = threading.Thread(target=self.wake, name="telha-wake", daemon=True)
         try:
-            self._waker.start()
+            waker.start()
         except RuntimeError:  # out of threads, or Python 3.12 at exit
             self.wake()
+        return waker
 
     def _end_polling(self) -> None:
         """Allow no further poll, and release the callers that wait for one."""
@@ -172,12 +175,12 @@ class Poller:
 
     def join(self, limit_secs: float = math.inf, until: Callable[[], bool] = lambda: False) -> bool:
         """Wait for the end of leasing after `stop`, like `StopDeadline.wait`."""
-        return all(self._deadline.join(thread, limit_secs, until) for thread in (self._thread, self._waker))
+        return all(self._deadline.join(thread, limit_secs, until) for thread in self._threads_to_join)
 
     def abandon(self) -> None:
-        """Make the blocked call release any jobs that it still leases."""
+        """Make the blocked call release any jobs that it still leases, and end any wait for a reaper pass."""
         self._leaser.abandon()
-        self._passes.stop(timeout_secs=0)  # the blocked thread cannot, and `poll_now` may be waiting for a pass
+        self._passes.stop(timeout_secs=0)
         log.warning("the queue does not respond; stopping without waiting for it")
 
     @property
@@ -214,7 +217,7 @@ class Poller:
             self.interrupt()
 
     def poll_now(self, timeout_secs: float) -> bool:
-        """Request a new poll and wait for it. Returns True if it leased a job, timed out or leasing ended first.
+        """Request a new poll and wait for it. Returns False only if the poll has finished and leased no job.
 
         If the poll asks for a reaper pass, this also waits for that, and for a poll that sees the reclaimed jobs.
         """
@@ -228,8 +231,11 @@ class Poller:
     def _await_poll(self, timeout_secs: float) -> bool:
         with self._poll_finished:
             target = self._polls_started + 1
-            self._poll_requested = True
-            self.interrupt()
+            was_requested, self._poll_requested = self._poll_requested, True
+        self._slots.notify()
+        if self._is_asleep and not was_requested:  # one waker for each poll, however many callers time out
+            self._start_waker()
+        with self._poll_finished:
             self._poll_finished.wait_for(lambda: self._polls_finished >= target or not self.is_polling, timeout_secs)
             return self._found_jobs or self._polls_finished < target
 
