@@ -6,6 +6,7 @@ import re
 import runpy
 import sys
 import threading
+import time
 from collections import OrderedDict, defaultdict, deque
 from contextvars import Context, ContextVar
 from copy import copy
@@ -227,22 +228,32 @@ class Transforming(logging.Formatter):
         (lambda text: text[:9], "key hunter2", "- key ***"),
         (lambda text: text[-9:], "hunter2 key", "- *** key"),
         (lambda text: text.encode().hex(), "hunter2", "- 2a2a2a"),
-        (lambda text: text[:9], "key public", "r1 key publi"),
-        (lambda text: text[-9:], "public key", "r1 ublic key"),
-        (lambda text: "omitted", "hunter2", "r1 omitted"),
+        (lambda text: text[:9], "key public", "request key publi"),
+        (lambda text: text[-9:], "public key", "request ublic key"),
+        (lambda text: "omitted", "hunter2", "request omitted"),
+        (lambda text: text[:10], "hunt hunter2", "- hunt ***"),
+        (lambda text: text[:5], "a key required", "request a key"),
+        (int, "7", "request 7"),
     ],
-    ids=["start", "end", "encoded", "public-start", "public-end", "omitted"],
+    ids=["start", "end", "encoded", "public-start", "public-end", "omitted", "repeated", "like-context", "parsed"],
 )
 def test_secret_stays_hidden_if_the_formatter_cuts_or_encodes_it(tmp_path, monkeypatch, transform, message, line):
     handler, in_task = RotatingFileHandler(tmp_path / "log"), Context()
     handler.setFormatter(Transforming(transform))
-    in_task.run(request.set, "r1")
+    in_task.run(request.set, "request")
     record = logging.makeLogRecord({"msg": message})
     formatted = in_task.run(TaskFormatter(handler, id(handler.formatter)).format, record)
     monkeypatch.setattr(logging.getLogger("transforming"), "secret", "hunter2", raising=False)
     formatted.emit(handler, record, copy(record))
     handler.close()
     assert (tmp_path / "log").read_text() == f"{line}\n"
+
+
+def test_formatter_that_prints_a_clock_and_no_message_keeps_the_context(tmp_path):
+    handler = RotatingFileHandler(tmp_path / "log")
+    handler.setFormatter(Transforming(lambda text: time.perf_counter_ns()))
+    emit_from_equal_formatter("request 1", handler, logging.makeLogRecord({"msg": "called"}))
+    assert (tmp_path / "log").read_text() == "request 1\n"
 
 
 class NeedingJob(logging.Formatter):

@@ -9,7 +9,7 @@ such as secrets to redact. The text is therefore used only if:
 - the formatter does not encode the message, which would defeat the previous two checks.
 
 Otherwise the worker formats the record. If its formatter raises, as one that needs the task's objects does, the state
-alone decides.
+alone decides. No comparison can cover every formatter, so the manual tells programs to set secrets on import.
 """
 
 from __future__ import annotations
@@ -120,10 +120,11 @@ def _encodes_message(format_record: _Format, record: logging.LogRecord) -> bool:
     """Whether a formatter's output depends on the message without containing it, as with Base64."""
     marker = str(_MARKERS[str])
     try:
-        without, printed = (_format_copy(format_record, record, msg=msg, args=()) for msg in ("", marker))
+        before, printed, after = (_format_copy(format_record, record, msg=msg, args=()) for msg in ("", marker, ""))
     except Exception:  # noqa: BLE001  # it expects another kind of message
         return False
-    return printed != without and marker not in printed.lower()
+    is_repeatable = before == after  # otherwise a clock or a random id may explain the difference
+    return is_repeatable and printed != before and marker not in printed.lower()
 
 
 def _without_layout(text: str) -> str:
@@ -176,7 +177,8 @@ class Formatted(NamedTuple):
                 has_same_state()
                 and _echo(worker_format, as_sent, self.text) == self.echo
                 and not self._shows_hidden_word(worker_text, worker_format, as_sent)
-                and (bool(self.echo) or not _encodes_message(worker_format, as_sent))  # an echo is readable text
+                # An echo already shows that the message is not encoded, which saves three calls.
+                and (bool(self.echo) or not _encodes_message(worker_format, as_sent))
             )
 
         def format_record(given: logging.LogRecord) -> str:
@@ -209,12 +211,14 @@ class Formatted(NamedTuple):
         A field that is not printed may repeat the task's context. A marker in its place shows whether it is printed.
         """
         worker_words, task_words = _words_of(worker_text), _words_of(_COLOR.sub(" ", self.text))
+        cut_words = tuple(  # what may remain of a hidden word if the formatter cuts its field
+            word for word in task_words - worker_words if len(word) >= _MIN_SUBSTRING_LENGTH and word not in worker_text
+        )
 
         def is_only_in_task(word: str) -> bool:
-            if word.isascii() and len(word) < _MIN_SUBSTRING_LENGTH:
-                return word in task_words and word not in worker_text
-            parts = word, word[:_MIN_SUBSTRING_LENGTH], word[-_MIN_SUBSTRING_LENGTH:]  # a formatter may cut the word
-            return any(part in self.text and part not in worker_text for part in parts)
+            is_short = word.isascii() and len(word) < _MIN_SUBSTRING_LENGTH
+            is_whole = word in (task_words if is_short else self.text) and word not in worker_text
+            return is_whole or word.startswith(cut_words) or word.endswith(cut_words)
 
         def mark(value: object) -> object:
             words = _words_of(str(value)) - worker_words if type(value) in _MARKERS else ()
