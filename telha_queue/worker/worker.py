@@ -497,7 +497,7 @@ class Worker:
         `read:work_item`, and those reads may block or raise like any call to the queue. No workflow lingers meanwhile.
         It first waits until a new worker has reclaimed the jobs of dead workers on this machine.
 
-        Returns False on timeout, or if the worker is not running or can no longer lease. If that happens during the
+        Returns False on timeout, or if the worker is not running or can no longer lease. If leasing ends during the
         call, it returns once the running jobs have finished or `stop` has returned.
         """
         deadline = time.monotonic() + min(to_secs(timeout_secs), threading.TIMEOUT_MAX)

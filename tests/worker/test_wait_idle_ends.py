@@ -92,6 +92,18 @@ def test_blocked_wake_delays_neither_the_timeout_nor_stop(monkeypatch, start_wai
         wait_until(lambda: results == [False])
 
 
+def test_later_call_repeats_a_lost_wake(monkeypatch, wait_until, resume):
+    wait_ready, lost_wake = Mock(side_effect=lambda *args: resume.wait()), Mock()
+    with memory_queue() as queue:
+        monkeypatch.setattr(queue, "wait_ready", wait_ready)
+        monkeypatch.setattr(queue, "wake", lost_wake)
+        with Worker(queue, tasks=[quick]) as worker:
+            wait_until(lambda: wait_ready.called)
+            wait_until(lambda: not worker.wait_idle(0.01) and lost_wake.called)
+            monkeypatch.setattr(queue, "wake", resume.set)
+            wait_until(lambda: worker.wait_idle(1))
+
+
 @pytest.mark.parametrize("error", [Unauthenticated("revoked"), StoreClosed("closed")], ids=["revoked", "closed"])
 def test_end_of_leasing_ends_the_wait_for_a_poll(monkeypatch, wait_until, start_waiting, error):
     with memory_queue() as queue, Worker(queue, tasks=[quick]) as worker:

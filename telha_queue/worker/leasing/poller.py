@@ -135,7 +135,8 @@ class Poller:
         self.rejection: JobError | None = None
         """The server's permanent rejection that ended the thread, if any."""
         self._thread = threading.Thread(target=self._run, name="telha-poller", daemon=True)
-        self._threads_to_join = [self._thread]
+        self._waker = threading.Thread()
+        """The latest thread of `_start_waker`. This first one never starts."""
 
     def check_access(self) -> None:
         """Raise the error with which the queue would reject this worker's leases."""
@@ -156,16 +157,15 @@ class Poller:
         """Stop leasing, without waiting for the thread to exit."""
         self._end_polling()
         self._slots.notify()  # bumps the version, so the thread checks the flag before it sleeps again
-        self._threads_to_join.append(self._start_waker())
+        self._start_waker()
 
-    def _start_waker(self) -> threading.Thread:
+    def _start_waker(self) -> None:
         """Call `wake` in a thread, because it blocks for as long as the process that owns the queue is suspended."""
-        waker = threading.Thread(target=self.wake, name="telha-wake", daemon=True)
+        self._waker = waker = threading.Thread(target=self.wake, name="telha-wake", daemon=True)
         try:
             waker.start()
         except RuntimeError:  # out of threads, or Python 3.12 at exit
             self.wake()
-        return waker
 
     def _end_polling(self) -> None:
         """Allow no further poll, and release the callers that wait for one."""
@@ -175,7 +175,7 @@ class Poller:
 
     def join(self, limit_secs: float = math.inf, until: Callable[[], bool] = lambda: False) -> bool:
         """Wait for the end of leasing after `stop`, like `StopDeadline.wait`."""
-        return all(self._deadline.join(thread, limit_secs, until) for thread in self._threads_to_join)
+        return all(self._deadline.join(thread, limit_secs, until) for thread in (self._thread, self._waker))
 
     def abandon(self) -> None:
         """Make the blocked call release any jobs that it still leases, and end any wait for a reaper pass."""
@@ -233,7 +233,8 @@ class Poller:
             target = self._polls_started + 1
             was_requested, self._poll_requested = self._poll_requested, True
         self._slots.notify()
-        if self._is_asleep and not was_requested:  # one waker for each poll, however many callers time out
+        is_waking = was_requested and self._waker.is_alive()  # callers that time out must not pile up threads
+        if self._is_asleep and not is_waking:
             self._start_waker()
         with self._poll_finished:
             self._poll_finished.wait_for(lambda: self._polls_finished >= target or not self.is_polling, timeout_secs)
