@@ -179,6 +179,14 @@ def test_hidden_field_counts_only_if_the_task_shows_it(tmp_path, key, text, line
     assert (tmp_path / "log").read_text() == f"{line}\n"
 
 
+@pytest.mark.parametrize("text", ["id the requirem", "task the requi"], ids=["short-context", "earlier-cut"])
+def test_start_of_a_cut_word_is_no_secret_if_short_or_shown_by_the_worker(tmp_path, text):
+    handler = RotatingFileHandler(tmp_path / "log")
+    handler.setFormatter(logging.Formatter("%(key).12s"))
+    emit_from_equal_formatter(text, handler, logging.makeLogRecord({"key": "the requirement is idle"}))
+    assert (tmp_path / "log").read_text() == f"{text}\n"
+
+
 def test_context_may_repeat_a_number_that_the_formatter_converts(tmp_path):
     handler = RotatingFileHandler(tmp_path / "log")
     handler.setFormatter(logging.Formatter("%(flags)x"))
