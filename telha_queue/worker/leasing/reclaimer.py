@@ -9,6 +9,7 @@ from __future__ import annotations
 import logging
 import os
 import threading
+import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import cache
@@ -47,6 +48,7 @@ INTERVAL_SECS = 1.0
 _CAUSE_WAIT_SECS = 0.25
 """Time for a supervisor to record how its worker ended."""
 _STOP_TIMEOUT_SECS = 1.0
+_STOP_CHECK_SECS = 0.1
 
 _Listing = Callable[[Search], list[Lease]]
 
@@ -68,7 +70,7 @@ class Reclaimer:
         self._directory: LockDirectory | None = None
         self.lock_file: LockFile | None = None
         self._stopping = threading.Event()
-        self._first_pass_ended = threading.Event()
+        self._has_made_pass = threading.Event()
         self._thread = threading.Thread(target=self._run, name="telha-reclaimer", daemon=True)
 
     def open(self, worker_id: str, all_jobs: Callable[[], Sequence[RunningJob]], search: Search | None) -> None:
@@ -94,9 +96,15 @@ class Reclaimer:
                 self._thread.start()
 
     def await_first_pass(self, timeout_secs: float) -> None:
-        """Wait for the pass that reclaims the leases of workers that died before this one started, or for `stop`."""
-        if self._thread.is_alive():
-            self._first_pass_ended.wait(timeout_secs)
+        """Wait for the pass that reclaims the leases of workers that died before this one started, or for `stop`.
+
+        `stop` does not set the event, because it may run in a signal handler that interrupted the holder of its lock.
+        """
+        deadline = time.monotonic() + timeout_secs
+        while self._thread.is_alive() and not (self._has_made_pass.is_set() or self._stopping.is_set()):
+            if (remaining_secs := deadline - time.monotonic()) <= 0:
+                return
+            self._has_made_pass.wait(min(remaining_secs, _STOP_CHECK_SECS))
 
     def stop(self, deadline: StopDeadline, *, has_leases: bool) -> None:
         """End the thread. A worker that has leases keeps its lock, because their handlers may still be running."""
@@ -104,7 +112,6 @@ class Reclaimer:
         if self.lock_file is not None and not has_leases:
             self.lock_file.remove()
         deadline.join(self._thread, _STOP_TIMEOUT_SECS)
-        self._first_pass_ended.set()  # the thread may be blocked in a call
 
     def _run(self) -> None:
         assert self._directory is not None
@@ -112,7 +119,7 @@ class Reclaimer:
             with suppress(OSError, MemoryError):  # even a worker that stops at once makes one pass
                 self._reclaim_all(self._directory)
         finally:
-            self._first_pass_ended.set()
+            self._has_made_pass.set()
         with suppress(OSError):  # after that pass, since a worker may have died a week after its last lease
             self._directory.remove_stale()
         while not self._stopping.wait(INTERVAL_SECS):
