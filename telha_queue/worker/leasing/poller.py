@@ -123,7 +123,9 @@ class Poller:
         self._was_woken = False
         """Whether a remote queue has ended the last sleep early. The ticket of any other costs no call."""
         self._wakes_on_capacity = False
-        self._poll_finished = threading.Condition()
+        self._poll_lock = threading.RLock()
+        """Entered directly, because Ctrl-C inside `Condition.__enter__` would leave it held."""
+        self._poll_finished = threading.Condition(self._poll_lock)
         self._polls_started = 0
         self._polls_finished = 0
         self._found_jobs = False
@@ -170,7 +172,7 @@ class Poller:
     def _end_polling(self) -> None:
         """Allow no further poll, and release the callers that wait for one."""
         self._stopping.set()
-        with self._poll_finished:
+        with self._poll_lock:
             self._poll_finished.notify_all()
 
     def join(self, limit_secs: float = math.inf, until: Callable[[], bool] = lambda: False) -> bool:
@@ -229,14 +231,14 @@ class Poller:
         return not self._passes.wait(deadline - time.monotonic()) or self._await_poll(deadline - time.monotonic())
 
     def _await_poll(self, timeout_secs: float) -> bool:
-        with self._poll_finished:
+        with self._poll_lock:
             target = self._polls_started + 1
             was_requested, self._poll_requested = self._poll_requested, True
         self._slots.notify()
         is_waking = was_requested and self._waker.is_alive()  # callers that time out must not pile up threads
         if self._is_asleep and not is_waking:
             self._start_waker()
-        with self._poll_finished:
+        with self._poll_lock:
             self._poll_finished.wait_for(lambda: self._polls_finished >= target or not self.is_polling, timeout_secs)
             return self._found_jobs or self._polls_finished < target
 
@@ -272,7 +274,7 @@ class Poller:
 
     def _poll(self) -> None:
         """Fill the free slots. If none remain or nothing was leased, sleep until a slot or a job may be available."""
-        with self._poll_finished:
+        with self._poll_lock:
             self._polls_started += 1
             self._poll_requested = False
         # A ticket can cost a round trip, and is needed only to wait for jobs.
@@ -284,7 +286,7 @@ class Poller:
         if not self._is_store_up:
             self._is_store_up = True
             self._on_error(None)
-        with self._poll_finished:
+        with self._poll_lock:
             self._polls_finished, self._found_jobs = self._polls_started, found_jobs
             self._poll_finished.notify_all()
         if not found_jobs or self._is_saturated:
