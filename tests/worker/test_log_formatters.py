@@ -233,17 +233,19 @@ class Transforming(logging.Formatter):
 @pytest.mark.parametrize(
     ("transform", "message", "line"),
     [
-        (lambda text: text[:9], "key hunter2", "- key ***"),
-        (lambda text: text[-9:], "hunter2 key", "- *** key"),
-        (lambda text: text.encode().hex(), "hunter2", "- 2a2a2a"),
-        (lambda text: text[:9], "key public", "request key publi"),
-        (lambda text: text[-9:], "public key", "request ublic key"),
-        (lambda text: "omitted", "hunter2", "request omitted"),
-        (lambda text: text[:10], "hunt hunter2", "- hunt ***"),
-        (lambda text: text[:5], "a key required", "request a key"),
-        (int, "7", "request 7"),
+        pytest.param(lambda text: text[:9], "key hunter2", "- key ***", id="start"),
+        pytest.param(lambda text: text[-9:], "hunter2 key", "- *** key", id="end"),
+        pytest.param(lambda text: text.encode().hex(), "hunter2", "- 2a2a2a", id="encoded"),
+        pytest.param(lambda text: text[:9], "key public", "request key publi", id="public-start"),
+        pytest.param(lambda text: text[-9:], "public key", "request ublic key", id="public-end"),
+        pytest.param(lambda text: "omitted", "hunter2", "request omitted", id="omitted"),
+        pytest.param(lambda text: text[:10], "hunt hunter2", "- hunt ***", id="repeated"),
+        pytest.param(lambda text: text[:5], "a key required", "request a key", id="like-context"),
+        pytest.param(int, "7", "request 7", id="parsed"),
+        pytest.param(lambda text: text.upper()[:9], "key hunter2", "- KEY ***", id="upper-start"),
+        pytest.param(lambda text: text.lower()[-9:], "Xhunter2Y key", "- x***y key", id="lower-end"),
+        pytest.param(lambda text: text.upper()[:9], "key public", "request KEY PUBLI", id="public-upper"),
     ],
-    ids=["start", "end", "encoded", "public-start", "public-end", "omitted", "repeated", "like-context", "parsed"],
 )
 def test_secret_stays_hidden_if_the_formatter_cuts_or_encodes_it(tmp_path, monkeypatch, transform, message, line):
     handler, in_task = RotatingFileHandler(tmp_path / "log"), Context()

@@ -211,14 +211,16 @@ class Formatted(NamedTuple):
         A field that is not printed may repeat the task's context. A marker in its place shows whether it is printed.
         """
         worker_words, task_words = _words_of(worker_text), _words_of(_COLOR.sub(" ", self.text))
-        remnants = tuple(  # what may remain of a hidden word if the formatter cuts its field
-            word for word in task_words - worker_words if len(word) >= _MIN_SUBSTRING_LENGTH and word not in worker_text
+        remnants = tuple(  # what may remain of a hidden word if the formatter cuts its field or changes its case
+            word.lower()
+            for word in task_words - worker_words
+            if len(word) >= _MIN_SUBSTRING_LENGTH and word not in worker_text
         )
 
         def is_only_in_task(word: str) -> bool:
             is_short = word.isascii() and len(word) < _MIN_SUBSTRING_LENGTH
             is_whole = word in (task_words if is_short else self.text) and word not in worker_text
-            return is_whole or word.startswith(remnants) or word.endswith(remnants)
+            return is_whole or word.lower().startswith(remnants) or word.lower().endswith(remnants)
 
         def mark(value: object) -> object:
             words = _words_of(str(value)) - worker_words if type(value) in _MARKERS else ()
