@@ -442,6 +442,9 @@ class Worker:
 
         Handlers under a `running` or `ordered` limit get 3 s more to return. Closing the queue or exiting the program
         also stops the worker, without a grace period.
+
+        This takes the worker's locks. A signal handler that may interrupt another of its methods should therefore call
+        it in a new thread. `run` handles signals itself.
         """
         state = self._worker_lifecycle
         with state.lock:
@@ -494,7 +497,7 @@ class Worker:
         It waits for partial batches and for the suspects of a crash that it has released, but not for other jobs that
         are delayed, in backoff or paused indefinitely. With `wait_for_limits`, it also waits for throttled jobs, and
         for those that a limit, a cooldown or a timed pause holds back, unless they are oversized; a token then needs
-        `read:work_item`, and those reads may block or raise like any call to the queue. No workflow lingers meanwhile.
+        `read:work_item`, and reading those jobs may block or raise like any call. No workflow lingers meanwhile.
         It first waits until a new worker has reclaimed the jobs of dead workers on this machine.
 
         Returns False on timeout, or if the worker is not running or can no longer lease. If leasing ends during the
@@ -505,9 +508,12 @@ class Worker:
             return self._await_idle(deadline, wait_for_limits)
 
     def _await_idle(self, deadline: float, wait_for_limits: bool) -> bool:
+        if not self._poller.is_alive:
+            return False
         self._reclaimer.await_first_pass(deadline - time.monotonic())  # it may make retries and reactions due
         leased_at_last_pass = None
-        while self._poller.is_polling and self._slots.wait_drained(deadline - time.monotonic(), self._should_abort):
+        # Jobs are awaited even if leasing has ended, because the caller may close the queue next.
+        while self._slots.wait_drained(deadline - time.monotonic(), self._should_abort) and self._poller.is_polling:
             self._suspects.wait()
             jobs_leased, remaining_secs = self._slots.jobs_leased, deadline - time.monotonic()
             if remaining_secs <= 0:

@@ -125,6 +125,22 @@ def test_revoked_token_ends_the_wait_for_a_limit(monkeypatch, wait_until, start_
             wait_until(lambda: results == [False])
 
 
+def test_call_at_the_start_of_a_stop_waits_for_running_jobs(monkeypatch, start_waiting, wait_until, hang):
+    may_finish = threading.Event()
+    with memory_queue() as queue:
+        queue.enqueue(Scope.SYSTEM, "x")
+        monkeypatch.setattr(queue, "wait_ready", hang)  # keeps the poller from exiting first
+        with Worker(queue, tasks=[task("x")(lambda job: may_finish.wait(30))], concurrency=2) as worker:
+            wait_until(lambda: hang.called)
+            threading.Thread(target=worker.stop).start()
+            wait_until(lambda: not worker._poller.is_polling)
+            results = start_waiting(worker, Slots, "wait_drained")
+            assert results == []
+            may_finish.set()
+            wait_until(lambda: results == [False])
+            assert worker.counters.total("completed") == 1
+
+
 def test_stop_ends_the_wait_for_an_outcome(monkeypatch, start_waiting, wait_until, hang):
     with memory_queue() as queue:
         queue.enqueue(Scope.SYSTEM, "x")

@@ -138,7 +138,7 @@ class Poller:
         """The server's permanent rejection that ended the thread, if any."""
         self._thread = threading.Thread(target=self._run, name="telha-poller", daemon=True)
         self._waker = threading.Thread()
-        """The latest thread of `_start_waker`. This first one never starts."""
+        """The latest thread of `_start_waker`. Initially a placeholder that never starts."""
 
     def check_access(self) -> None:
         """Raise the error with which the queue would reject this worker's leases."""

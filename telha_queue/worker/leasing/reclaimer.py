@@ -98,7 +98,7 @@ class Reclaimer:
     def await_first_pass(self, timeout_secs: float) -> None:
         """Wait for the pass that reclaims the leases of workers that died before this one started, or for `stop`.
 
-        `stop` does not set the event, because it may run in a signal handler that interrupted the holder of its lock.
+        `stop` does not set `_has_made_pass`: it may run in a signal handler that interrupted that event's `wait`.
         """
         deadline = time.monotonic() + timeout_secs
         while self._thread.is_alive() and not (self._has_made_pass.is_set() or self._stopping.is_set()):
