@@ -512,7 +512,7 @@ class Worker:
             return False
         self._reclaimer.await_first_pass(deadline - time.monotonic())  # it may make retries and reactions due
         leased_at_last_pass = None
-        # Jobs are awaited even if leasing has ended, because the caller may close the queue next.
+        # Jobs are awaited even if leasing ends meanwhile, because the caller may close the queue next.
         while self._slots.wait_drained(deadline - time.monotonic(), self._should_abort) and self._poller.is_polling:
             self._suspects.wait()
             jobs_leased, remaining_secs = self._slots.jobs_leased, deadline - time.monotonic()

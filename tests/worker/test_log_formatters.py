@@ -1,5 +1,6 @@
 """A task process formats for the worker only if their formatters are known to be equal."""
 
+import json
 import logging
 import os
 import re
@@ -245,6 +246,7 @@ class Transforming(logging.Formatter):
         pytest.param(lambda text: text.upper()[:9], "key hunter2", "- KEY ***", id="upper-start"),
         pytest.param(lambda text: text.lower()[-9:], "Xhunter2Y key", "- x***y key", id="lower-end"),
         pytest.param(lambda text: text.upper()[:9], "key public", "request KEY PUBLI", id="public-upper"),
+        pytest.param(json.dumps, "new\nRequest", 'request "new\\nRequest"', id="context-after-escape"),
     ],
 )
 def test_secret_stays_hidden_if_the_formatter_cuts_or_encodes_it(tmp_path, monkeypatch, transform, message, line):

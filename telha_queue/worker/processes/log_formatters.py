@@ -212,15 +212,16 @@ class Formatted(NamedTuple):
         """
         worker_words, task_words = _words_of(worker_text), _words_of(_COLOR.sub(" ", self.text))
         remnants = tuple(  # what may remain of a hidden word if the formatter cuts its field or changes its case
-            word.lower()
+            word.casefold()
             for word in task_words - worker_words
             if len(word) >= _MIN_SUBSTRING_LENGTH and word not in worker_text
         )
 
         def is_only_in_task(word: str) -> bool:
             is_short = word.isascii() and len(word) < _MIN_SUBSTRING_LENGTH
-            is_whole = word in (task_words if is_short else self.text) and word not in worker_text
-            return is_whole or word.lower().startswith(remnants) or word.lower().endswith(remnants)
+            is_whole = word in (task_words if is_short else self.text)
+            is_cut = word.casefold().startswith(remnants) or word.casefold().endswith(remnants)
+            return (is_whole or is_cut) and word not in worker_text
 
         def mark(value: object) -> object:
             words = _words_of(str(value)) - worker_words if type(value) in _MARKERS else ()
