@@ -443,8 +443,8 @@ class Worker:
         Handlers under a `running` or `ordered` limit get 3 s more to return. Closing the queue or exiting the program
         also stops the worker, without a grace period.
 
-        This takes the worker's locks. A signal handler that may interrupt another of its methods should therefore call
-        it in a new thread. `run` handles signals itself.
+        This takes locks, so a signal handler that may interrupt a method of the worker should call `stop` in a new
+        thread. `run` handles signals itself.
         """
         state = self._worker_lifecycle
         with state.lock:
@@ -548,7 +548,7 @@ class Worker:
         self._stop_sequence.deadline.hurry()
 
     def _should_abort(self) -> bool:
-        """Whether to stop waiting for jobs. An unwritten outcome stays pending even after `stop`."""
+        """Whether to stop waiting for jobs, whose outcomes may stay unwritten after `stop`."""
         return self._stop_sequence.deadline.is_hurried or self._worker_lifecycle.has_stopped.is_set()
 
     def __enter__(self) -> Self:

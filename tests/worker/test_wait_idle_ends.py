@@ -125,7 +125,7 @@ def test_revoked_token_ends_the_wait_for_a_limit(monkeypatch, wait_until, start_
             wait_until(lambda: results == [False])
 
 
-def test_call_at_the_start_of_a_stop_waits_for_running_jobs(monkeypatch, start_waiting, wait_until, hang):
+def test_call_before_the_poller_exits_waits_for_running_jobs(monkeypatch, start_waiting, wait_until, hang):
     may_finish = threading.Event()
     with memory_queue() as queue:
         queue.enqueue(Scope.SYSTEM, "x")

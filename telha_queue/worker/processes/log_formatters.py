@@ -9,7 +9,7 @@ such as secrets to redact. The text is therefore used only if:
 - the formatter does not encode the message, which would defeat the previous two checks.
 
 Otherwise the worker formats the record. If its formatter raises, as one that needs the task's objects does, the state
-alone decides. No comparison can cover every formatter, so the manual tells programs to set secrets on import.
+alone decides. No comparison can cover every formatter, so programs should set secrets on import.
 """
 
 from __future__ import annotations
