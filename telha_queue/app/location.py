@@ -8,15 +8,13 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Self
 
-from telha_queue._internal.postgres_url import is_postgres_url, may_contain_password
+from telha_queue._internal.addresses import is_address, is_mistaken_address, reject_mistaken_address
+from telha_queue._internal.postgres_url import is_postgres_url
 from telha_queue._internal.retry_period import DEFAULT_PERIOD_SECS
 from telha_queue.config import QueueConfig
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.facade.connecting import connect
 from telha_queue.queue import Queue
-
-_ADDRESS = re.compile(r"unix:.*|[^/]+:[0-9]+|\s*[a-z][a-z0-9+]*://.*", re.ASCII | re.DOTALL | re.IGNORECASE)
-"""Matches any URL, so that `connect` rejects a mistyped one and no directory is named after it."""
 
 
 @dataclass(frozen=True, repr=False)  # the address and the token may be secret
@@ -39,13 +37,17 @@ class Location:
             given = type(location).__name__ if location else short_repr(location)  # never quote a password
             raise ConfigError(f"an App needs a directory, a server address or a PostgreSQL URL, not {given}")
         address = os.fsdecode(location)
-        is_directory = not isinstance(location, str) or not _is_address(address)
+        is_directory = not isinstance(location, str) or not is_address(address)
         if is_directory:
-            address = str(Path(address).absolute())
+            # A mistaken address stays as it was given, so that opening refuses to create it.
+            if not (isinstance(location, str) and is_mistaken_address(address)) or os.path.lexists(address):
+                address = str(Path(address).absolute())
         elif socket := re.fullmatch("unix:(.+)", address):
             address = f"unix:{Path(socket[1]).absolute()}"
         parsed = cls(address, is_directory, token, os.path.abspath(tls) if tls and type(tls) is str else tls, config)
         if not parsed.is_server and (token is not None or tls is not False):
+            if is_directory:
+                reject_mistaken_address(address)
             raise ConfigError("token and tls apply only to a server address; omit them for a directory or PostgreSQL")
         if parsed.is_server and config is not None:
             raise ConfigError("config does not apply to a server address, since a server has its own settings")
@@ -68,7 +70,3 @@ class Location:
             config=self.config,
             create=create or self.is_server,
         )
-
-
-def _is_address(text: str) -> bool:
-    return bool(_ADDRESS.fullmatch(text)) or (not text.startswith(("/", ".")) and may_contain_password(text))

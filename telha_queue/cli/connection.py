@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any, Literal
 
 import click
 
+from telha_queue._internal.addresses import reject_mistaken_address
 from telha_queue._internal.platform import has_rocksdb, require_rocksdb
 from telha_queue._internal.postgres_url import is_postgres_url, redact
 from telha_queue._internal.text import environment_value, unquote
@@ -239,7 +240,7 @@ def server_at(directory: str) -> str | None:
 
 
 def require_path(path: str | None) -> str:
-    """Return `path`, or raise CommandError if none was configured and ConfigError if this build cannot open it."""
+    """Return `path`, or raise CommandError if there is no usable one and ConfigError if this build cannot open it."""
     if not path and LOCATION_KEY in click.get_current_context().meta:  # only commands that cannot use a server get here
         raise directory_required("an app that uses a server")
     if not path and environment_value(SERVER_VARIABLE):
@@ -248,6 +249,10 @@ def require_path(path: str | None) -> str:
         raise CommandError(f"no queue specified; pass --server URL or set {SERVER_VARIABLE}, or pass --app MODULE:NAME")
     if not path:
         raise CommandError(f"no queue specified; pass --path DIR or set {PATH_VARIABLE}, or pass --app MODULE:NAME")
+    try:
+        reject_mistaken_address(path)  # a command may make the path absolute before it creates the queue
+    except InvalidPath as error:
+        raise CommandError(str(error), exits.NO_QUEUE) from error
     require_rocksdb(path)
     return path
 

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 import os
 from contextlib import closing
+from functools import partial
 from pathlib import Path
 
 import pytest
 
-from telha_queue import App, Flow, JobState, QueueConfig, Scope
-from telha_queue.errors import ConfigError
+from telha_queue import App, Flow, JobState, Queue, QueueConfig, Scope
+from telha_queue.errors import ConfigError, InvalidPath
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import run_due
+from tests.conftest import FAST_CONFIG
 from tests.owners import end_owners
 from tests.polling import TIMEOUT_SECS, wait_until
 
@@ -91,6 +93,44 @@ def test_mistyped_address_creates_no_directory(location: str, tmpfs_path: Path, 
         App(location).queue  # noqa: B018
     assert "secret" not in str(failure.value)
     assert os.listdir(tmpfs_path) == []
+
+
+MISTAKEN = [
+    *(f"{keyword}=x" for keyword in ("host", "hostaddr", "port", "dbname", "user", "service")),
+    *("host=/run/postgresql dbname=shop", "'host = db'", ' "user=app options=secret"'),
+    *('"db:8641"', "'db:8641'", "db:8641 ", "db:8641\r\n", '"unix:telha.sock"', '"postgresql://db/shop"'),
+]
+
+
+def test_mistaken_address_creates_no_directory(tmpfs_path: Path, monkeypatch) -> None:
+    monkeypatch.chdir(tmpfs_path)
+    for location in MISTAKEN:
+        app = App(location)
+        for use in partial(app.enqueue, "x"), partial(Queue.open, location), partial(App, location, token="t"):
+            with pytest.raises(InvalidPath, match="postgresql://USER@HOST:PORT/DBNAME") as failure:
+                use()
+            assert "secret" not in str(failure.value)
+    assert os.listdir(tmpfs_path) == []
+
+
+@pytest.mark.parametrize("path", ["./user=ana", "./user=ana/", Path("user=ana"), "users=ana", "shard:1", '"jobs"'])
+def test_other_names_are_still_directories(path, tmpfs_path: Path, monkeypatch) -> None:
+    monkeypatch.chdir(tmpfs_path)
+    Queue.open(path, FAST_CONFIG).close()
+    assert os.listdir(tmpfs_path) == [Path(path).name]
+
+
+def test_existing_queue_with_the_name_of_an_address_opens(tmpfs_path: Path, monkeypatch) -> None:
+    with Queue.open(tmpfs_path / "host=db", FAST_CONFIG) as queue:
+        job = queue.enqueue(Scope.SYSTEM, "x")
+    monkeypatch.chdir(tmpfs_path)
+    Queue.open("host=db", FAST_CONFIG).close()
+    try:
+        with closing(App("host=db")) as app:
+            monkeypatch.chdir("/")
+            assert app.queue.list() == [job]
+    finally:
+        end_owners(tmpfs_path)
 
 
 def tenant_app(directory: Path, permissions: set[Permission], scope: str | None = "acme") -> closing[App]:

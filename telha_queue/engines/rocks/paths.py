@@ -7,6 +7,7 @@ import re
 import stat
 from contextlib import suppress
 
+from telha_queue._internal.addresses import is_mistaken_address, reject_mistaken_address
 from telha_queue._internal.platform import fsync
 from telha_queue.config import MAX_PATH_BYTES
 from telha_queue.errors import InvalidPath, InvalidType, path_error
@@ -54,11 +55,15 @@ def validate_path(path: str | os.PathLike[str]) -> str:
     if size_bytes > MAX_PATH_BYTES:
         raise InvalidPath(f"the path is longer than {MAX_PATH_BYTES} bytes: {directory!r:.64}...")
     # Strip a trailing "/" or "/.", which would make lstat follow a symbolic link.
-    return os.path.normpath(directory) if directory.endswith(("/", "/.")) else directory
+    name = os.path.normpath(directory) if directory.endswith(("/", "/.")) else directory
+    # A path object, like a leading "./", says that the name is no address. The result must still say so.
+    is_explicit = not isinstance(path, str) or directory.startswith("./")
+    return os.path.join(os.curdir, name) if is_explicit and is_mistaken_address(name) else name
 
 
 def prepare_directory(directory: str, create: bool) -> None:
     """Check that the directory is a queue or can become one. With `create`, create it if it is missing."""
+    reject_mistaken_address(directory)
     try:
         if create and not os.path.lexists(os.path.join(directory, "CURRENT")):
             reject_nested(directory)
