@@ -10,13 +10,14 @@ from functools import partial
 from types import NoneType, UnionType
 from typing import Any, Literal, Union, get_args, get_origin
 
-from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError
+from pydantic import BaseModel, ConfigDict, PydanticSchemaGenerationError, TypeAdapter, ValidationError
 from pydantic_core import CoreConfig, SchemaSerializer, from_json, to_json
 from typing_extensions import TypeAliasType, TypedDict
 
 from telha_queue._internal._typed import PlainFormat
 from telha_queue._internal.locks import cached_property
 from telha_queue.worker.codecs.typed_conversions import read_iterators, read_model_iterators, to_built_in
+from telha_queue.worker.codecs.typed_dates import with_dates_recognized
 from telha_queue.worker.codecs.typed_equality import (
     CHANGED_ITEMS,
     EXACT,
@@ -86,11 +87,9 @@ class TypedFormat:
     ) -> None:
         self._warnings = warnings or TypedWarnings("the value")
         # A class needs the alias, because its own adapter would accept no configuration.
-        alias: Any = TypeAliasType("Value", annotation)
-        self._alias = alias
+        self._alias: Any = TypeAliasType("Value", annotation)
         self.annotation = annotation
-        adapter: TypeAdapter[Any] = TypeAdapter(alias, config=_CONFIG)
-        adapter.rebuild()  # raises for an undefined name in a field's annotation
+        adapter = _adapter_of(self._alias, _CONFIG)
         nodes = list(schema_nodes(adapter.core_schema, set()))
         self.has_iterables = any(node.get("type") == "generator" for node in nodes)
         self._has_floats = any(node.get("type") == "float" for node in nodes)
@@ -324,7 +323,7 @@ class TypedFormat:
     @cached_property
     def _dump_text_bytes(self) -> Callable[..., bytes]:
         """Pydantic applies the outermost `ser_json_bytes` to what a serializer returns, as for `Base64Bytes`."""
-        return self._dumper_of(TypeAdapter(self._alias, config=_CONFIG | ConfigDict(ser_json_bytes="utf8")), "utf8")
+        return self._dumper_of(_adapter_of(self._alias, _CONFIG | ConfigDict(ser_json_bytes="utf8")), "utf8")
 
     def _encode_verified(self, valid: Any, dump: Callable[..., bytes], tolerance: Tolerance) -> bytes:
         encoded = dump(valid, by_alias=True, round_trip=True, warnings=False)  # _verify reports mismatches
@@ -388,6 +387,17 @@ def explain(error: ValueError, skipped_levels: int = 0) -> str:
         actual = "" if detail["type"] in ("missing", "json_invalid") else f" (got {type(detail['input']).__name__})"
         parts.append(_located(detail["loc"][skipped_levels:], detail["msg"] + actual))
     return "; ".join(parts)
+
+
+def _adapter_of(annotation: Any, config: ConfigDict) -> TypeAdapter[Any]:
+    try:
+        adapter: TypeAdapter[Any] = TypeAdapter(annotation, config=config)
+        adapter.rebuild()  # raises for an undefined name in a field's annotation
+    except PydanticSchemaGenerationError:
+        if (recognized := with_dates_recognized(annotation, config)) is None:
+            raise
+        return TypeAdapter(recognized, config=config)
+    return adapter
 
 
 def _differ_in_types(one: Any, other: Any) -> bool:
