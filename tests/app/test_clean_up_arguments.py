@@ -7,7 +7,7 @@ from typing import Annotated
 
 import pydantic
 import pytest
-from pydantic import AfterValidator, BeforeValidator, FilePath, PositiveInt, WrapValidator
+from pydantic import AfterValidator, BeforeValidator, Field, FilePath, FutureDate, PositiveInt, WrapValidator
 
 from telha_queue import Flow, JobState, current_job
 from telha_queue.worker import JSON
@@ -20,20 +20,20 @@ def upload(tmp_path):
     return path
 
 
-def declare_clean_up(app, style):
+def declare_clean_up(app, style, annotation=FilePath):
     """Return a task of the given style, and a list of the arguments that it receives."""
     seen = []
 
-    def sync(upload: FilePath) -> None:
+    def sync(upload: annotation) -> None:
         seen.append(upload)
 
-    async def coroutine(upload: FilePath) -> None:
+    async def coroutine(upload: annotation) -> None:
         seen.append(upload)
 
-    def batch(upload: list[FilePath]) -> None:
+    def batch(upload: list[annotation]) -> None:
         seen.extend(upload)
 
-    def workflow(flow: Flow, upload: FilePath) -> None:
+    def workflow(flow: Flow, upload: annotation) -> None:
         seen.append(upload)
 
     if style == "workflow":
@@ -268,3 +268,75 @@ def test_reaction_can_take_as_a_dict_what_a_constructor_rejects(app, upload):
         upload.unlink()
         queue.run_due()
     assert seen == [{"path": str(upload)}]
+
+
+FileName = Annotated[str, Field(pattern=r"^\w+\.pdf$")]
+
+
+class Named(pydantic.BaseModel):
+    name: FileName
+
+
+def react_to_rejection(app, annotation, value, *, own=None, style="sync"):
+    """Let a job die of `value`. Returns what its reaction has received, and that job's error."""
+    clean_up, seen = declare_clean_up(app, style, own or annotation)
+
+    @app.task(on_dead=clean_up)
+    def parse(upload: annotation) -> None: ...
+
+    with app.testing() as queue:
+        queue.enqueue(app.scope, "parse", json.dumps({"upload": value}).encode())
+        queue.run_due()
+        assert queue.list(kinds="parse")[0].last_error.startswith("BadPayload")
+        return seen, queue.list(kinds=clean_up.kind)[0].last_error
+
+
+@pytest.mark.parametrize("style", ["sync", "async", "batch", "workflow"])
+def test_reaction_gets_no_value_that_its_pattern_rejects(app, style):
+    seen, error = react_to_rejection(app, FileName, "../ledger.db", style=style)
+    assert seen == []
+    assert "should match pattern" in error
+    assert "loosen the annotations of the on_dead task" in error
+
+
+BOUNDED = {
+    "bound": (PositiveInt, 0),
+    "length": (Annotated[list[int], Field(max_length=1)], [1, 2]),
+    "member": (list[FileName | int] | None, ["../a"]),
+    "key": (dict[FileName, int], {"../a": 1}),
+    "field": (Named, {"name": "../a"}),
+    "length after a validator": (Annotated[str, AfterValidator(str.strip), Field(max_length=1)], "ab"),
+    "bound after a validator": (Annotated[int, AfterValidator(lambda n: n), Field(lt=1)], 1),
+    "pattern after a validator": (Annotated[str, AfterValidator(str.strip), Field(pattern="^a$")], "b"),
+    "pattern in a wrap validator": (Annotated[FileName, WrapValidator(lambda value, handler: handler(value))], "../a"),
+    "beside a failing validator": (tuple[FilePath, FileName], ["/missing", "../a"]),
+}
+
+
+@pytest.mark.parametrize(("annotation", "value"), BOUNDED.values(), ids=BOUNDED)
+def test_reaction_to_a_bad_payload_keeps_each_bound(app, annotation, value):
+    seen, error = react_to_rejection(app, annotation, value)
+    assert (seen, "loosen" in error) == ([], True)
+
+
+@pytest.mark.parametrize(
+    ("annotation", "own", "value"),
+    [(FileName, str, "../a"), (FilePath, None, "/missing"), (FutureDate, None, "2001-01-01")],
+    ids=["loosened", "validator", "time"],
+)
+def test_reaction_to_a_bad_payload_keeps_only_its_own_bounds(app, annotation, own, value):
+    seen, error = react_to_rejection(app, annotation, value, own=own)
+    assert ([*map(str, seen)], error) == ([value], None)
+
+
+def test_reaction_to_another_failure_skips_its_bounds(app):
+    clean_up, seen = declare_clean_up(app, "sync", FileName)
+
+    @app.task(max_attempts=1, on_dead=clean_up)
+    def parse(upload: str) -> None:
+        raise ValueError("BadPayload: only in the message")
+
+    with app.testing() as queue:
+        parse.enqueue("a.txt")
+        queue.run_due()
+    assert seen == ["a.txt"]

@@ -175,12 +175,15 @@ class TypedFormat:
                 return _agreed_value(self._unchecked_decoders, encoded)
             raise
 
-    def decode_for_clean_up(self, encoded: bytes) -> Any:
-        """Like `decode_accepted`, but ignore any error of a validator or `__post_init__`, as for a deleted file."""
+    def decode_for_clean_up(self, encoded: bytes, *, keeps_bounds: bool = False) -> Any:
+        """Like `decode_accepted`, but ignore any error of a validator or `__post_init__`, as for a deleted file.
+
+        With `keeps_bounds`, patterns, lengths and bounds still apply, for a value that may never have passed them.
+        """
         try:
             return self.decode_stored(encoded)
         except Exception:  # pydantic passes on most exceptions of a validator
-            for decoders in self._clean_up_decoders:
+            for decoders in self._bounded_clean_up_decoders if keeps_bounds else self._clean_up_decoders:
                 with suppress(Exception):
                     return _agreed_value(decoders, encoded)
             raise
@@ -191,16 +194,24 @@ class TypedFormat:
 
     @cached_property
     def _clean_up_decoders(self) -> list[list[Callable[..., Any]]]:
+        return self._build_clean_up_decoders(keeps_bounds=False)
+
+    @cached_property
+    def _bounded_clean_up_decoders(self) -> list[list[Callable[..., Any]]]:
+        return self._build_clean_up_decoders(keeps_bounds=True)
+
+    def _build_clean_up_decoders(self, *, keeps_bounds: bool) -> list[list[Callable[..., Any]]]:
         """The second list is a last resort: it repeats `__post_init__` for an object that a validator has built."""
         known = ignoring_unknown_fields(self._schema)
         schemas = known, with_post_init_as_validator(known)
-        return [self._decoders_without_checks(skipping_broken_validators(each)) for each in schemas]
+        tolerant = (skipping_broken_validators(each, keeps_bounds=keeps_bounds) for each in schemas)
+        return [self._decoders_without_checks(each, keeps_bounds) for each in tolerant]
 
-    def _decoders_without_checks(self, known: Any) -> list[Callable[..., Any]]:
+    def _decoders_without_checks(self, known: Any, keeps_bounds: bool = False) -> list[Callable[..., Any]]:
         """One for each order of the unions. They disagree if only a waived check could tell two members apart."""
-        schemas = [without_checks(known)]
+        schemas = [without_checks(known, keeps_bounds=keeps_bounds)]
         if any(node.get("type") == "union" for node in schema_nodes(known, set())):
-            schemas.append(without_checks(known, reverses_unions=True))
+            schemas.append(without_checks(known, reverses_unions=True, keeps_bounds=keeps_bounds))
         return [self._decoder_of(build_validator(each, _CORE_CONFIG).validate_json) for each in schemas]
 
     @cached_property

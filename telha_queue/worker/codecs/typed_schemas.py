@@ -9,6 +9,7 @@ from __future__ import annotations
 from abc import ABCMeta
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
+from functools import partial
 from typing import Any, Literal, get_type_hints
 
 from pydantic import BaseModel
@@ -20,7 +21,9 @@ from telha_queue.worker.codecs.typed_items import Items, UnionItems, generate, i
 UNIONS = ("union", "tagged-union")
 _STRINGS = {"str", "bytes", "literal"}
 _NOT_ITERABLE = {"int", "float", "bool", "none"}
-_CONSTRAINTS = ("now_op", "gt", "ge", "lt", "le", "multiple_of", "min_length", "max_length", "pattern")
+_BOUNDS = ("gt", "ge", "lt", "le", "min_length", "max_length", "pattern")
+"""The constraints that limit a value itself, including its length and its pattern."""
+_OTHER_CONSTRAINTS = ("now_op", "multiple_of")
 _PARSING_MODULES = ("pydantic._internal", "pydantic.networks")
 """Their validators build the values of types, such as paths and URLs."""
 _DATA_KEYS = ("default", "metadata", "expected", "members", "config")
@@ -152,14 +155,14 @@ def _call_post_init(instance: Any) -> Any:
     return instance
 
 
-def skipping_broken_validators(schema: Any) -> Any:
+def skipping_broken_validators(schema: Any, *, keeps_bounds: bool) -> Any:
     """Copy a schema, so that a validator is skipped if it raises an exception at which pydantic would abort.
 
     That must not count as a rejection, after which a union would choose another member than it once did.
     """
 
     def changes(node: dict[Any, Any]) -> dict[str, Any]:
-        if not _is_check(node):
+        if not _is_check(node, keeps_bounds):
             return {}
         validator = _skipped_if_broken(node["function"]["function"], is_wrap=node["type"] == "function-wrap")
         return {"function": node["function"] | {"function": validator}}
@@ -179,14 +182,16 @@ def _skipped_if_broken(validator: Callable[..., Any], *, is_wrap: bool) -> Calla
     return validate
 
 
-def without_checks(node: Any, *, reverses_unions: bool = False) -> Any:
+def without_checks(node: Any, *, reverses_unions: bool = False, keeps_bounds: bool = False) -> Any:
     """Copy a schema, so that only types can reject a value. A validator still runs, and is skipped if it raises.
+
+    With `keeps_bounds`, patterns, lengths and bounds can reject it too.
 
     Checks can decide what a union or a wrap validator returns, so those are tried with their checks first.
     """
 
     def copy(child: Any) -> Any:
-        return without_checks(child, reverses_unions=reverses_unions)
+        return without_checks(child, reverses_unions=reverses_unions, keeps_bounds=keeps_bounds)
 
     if type(node) in (list, tuple):
         return type(node)(map(copy, node))
@@ -194,9 +199,10 @@ def without_checks(node: Any, *, reverses_unions: bool = False) -> Any:
         return node
     if not isinstance(kind := node.get("type"), str):  # a map of fields, or of a tagged union's members
         return {name: copy(each) for name, each in node.items()}
-    kept = (key for key in node if key not in _CONSTRAINTS)
+    waived = _OTHER_CONSTRAINTS if keeps_bounds else (*_BOUNDS, *_OTHER_CONSTRAINTS)
+    kept = (key for key in node if key not in waived)
     copied = {key: node[key] if key in (*_DATA_KEYS, "serialization") else copy(node[key]) for key in kept}
-    if _is_check(node):
+    if _is_check(node, keeps_bounds):
         validator = node["function"]["function"]
         copied["function"]["function"] = _skipped_on_error(validator, is_wrap=kind == "function-wrap")
     if kind == "union" and reverses_unions:
@@ -208,10 +214,18 @@ def without_checks(node: Any, *, reverses_unions: bool = False) -> Any:
     return copied | {key: f"unchecked {node[key]}" for key in ("ref", "schema_ref") if key in node}
 
 
-def _is_check(node: dict[Any, Any]) -> bool:
+def _is_check(node: dict[Any, Any], keeps_bounds: bool) -> bool:
     """Whether a schema has a validator that can be skipped. That of a serializer has a bare function."""
     is_function = node.get("type") in ("function-before", "function-after", "function-wrap")
-    return is_function and isinstance(node["function"], dict) and not _is_parser(node["function"]["function"])
+    if not (is_function and isinstance(node["function"], dict)):
+        return False
+    validator = node["function"]["function"]
+    return not (_is_parser(validator) or (keeps_bounds and _is_bound(validator)))
+
+
+def _is_bound(validator: object) -> bool:
+    """Whether pydantic has added a validator for a bound that its schema cannot hold, as after another validator."""
+    return isinstance(validator, partial) and _is_parser(validator.func) and bool(validator.keywords.keys() & _BOUNDS)
 
 
 def _is_parser(validator: object) -> bool:
