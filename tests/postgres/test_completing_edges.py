@@ -1,5 +1,7 @@
 """`Job.completing(using=...)` when the transaction ends inside the block, and when no other connection is available."""
 
+import os
+import signal
 import subprocess
 import sys
 import threading
@@ -16,7 +18,7 @@ from telha_queue.engines.postgres.database import Database
 from telha_queue.testing import run_due
 from tests.polling import TIMEOUT_SECS, wait_until
 from tests.postgres import test_completing as base
-from tests.postgres.servers import PgBouncer
+from tests.postgres.servers import PgBouncer, Server
 from tests.postgres.test_completing import NO_REAPER, warnings
 from tests.postgres.test_transaction_fate import KINDS, Caller, done
 
@@ -151,6 +153,53 @@ def test_full_backlog_neither_repeats_nor_loses_rows(app, connect, ledger, recei
     app.queue.set_limit("few", kinds="receipt", waiting=1)
     run(handle := charge.enqueue())
     assert (handle.record().state, ledger.amounts()) == (JobState.COMPLETED, amounts)
+
+
+@pytest.mark.matrix
+def test_commit_that_reuses_the_id_after_a_crash_is_not_the_blocks():
+    def crash(connection):
+        """Kill the backend, and commit other transactions until one has had the ID of the connection's."""
+        [lost_id] = connection.execute("SELECT pg_current_xact_id()::text::bigint").fetchone()
+        os.kill(connection.info.backend_pid, signal.SIGKILL)
+        server.wait_until(lambda: "reinitializing" in server.log.read_text() and server.execute("SELECT 1"))
+        while server.execute("INSERT INTO other VALUES (1) RETURNING pg_current_xact_id()::text::bigint") < [
+            (lost_id,)
+        ]:
+            pass
+        assert server.execute(f"SELECT pg_xact_status('{lost_id}')") == [("committed",)]
+        reused.append(lost_id)
+
+    reused = []
+    with Server() as server:
+        server.execute("CREATE ROLE shop LOGIN PASSWORD 'p'; GRANT CREATE ON DATABASE postgres TO shop")
+        server.execute("CREATE TABLE other (n int); CREATE TABLE ledger (n int); GRANT INSERT ON ledger TO shop")
+        url = server.url(user="shop", password="p")
+        with closing(App(url)) as app:
+
+            @app.task(backoff_base_secs=0)
+            def charge() -> None:
+                job = current_job()
+                with psycopg.connect(url) as connection, job.completing(using=connection):
+                    if job.attempt == 1:
+                        crash(connection)
+                    with suppress(psycopg.Error), connection.transaction():
+                        connection.execute("INSERT INTO ledger VALUES (%s)", [job.attempt])
+
+            handle = charge.enqueue()
+            wait_until(lambda: run_due(app.queue, app.tasks) and handle.record().state is JobState.COMPLETED)
+        assert (len(reused), server.execute("TABLE ledger")) == (1, [(2,)])
+
+
+def test_reset_of_the_statistics_does_not_end_a_block(app, postgres, connect, ledger):
+    @app.task(max_attempts=1)
+    def charge() -> None:
+        with connect() as connection, current_job().completing(using=connection):
+            connection.execute(ledger.insert(1))
+            postgres.execute("SELECT pg_stat_reset_shared('bgwriter')")
+
+    handle = charge.enqueue()
+    run_due(app.queue, app.tasks)
+    assert (handle.record().state, ledger.amounts()) == (JobState.COMPLETED, [1])
 
 
 def test_connections_role_needs_no_access_to_output(app, postgres, postgres_schema, connect, run):
