@@ -15,15 +15,16 @@ from telha_queue.doctor.results import NOT_APPLICABLE, NOT_CHECKED, PASSED, WARN
 from telha_queue.doctor.schedules import survey
 from telha_queue.engines.rules.retention import may_purge_sooner
 from telha_queue.errors import JobError, ServerUnreachable, UnsupportedByEngine
-from telha_queue.job import JobState, listed_at
+from telha_queue.job import Exact, JobRecord, JobState, listed_at
 from telha_queue.model.workflow_rows import place_of
 from telha_queue.queue import Queue
 from telha_queue.render.internal import without_internal
 from telha_queue.render.scopes import label
 from telha_queue.render.text import duration, plural, size
-from telha_queue.render.workers import MAX_LEASED_JOBS, unserved_kinds
+from telha_queue.render.workers import MAX_LEASED_JOBS, UnservedKind, unserved_kinds
 from telha_queue.reports import Setting
 from telha_queue.scope import Scope
+from telha_queue.ticks import is_tick_key
 
 MIN_FREE_BYTES = 256_000_000
 MIN_FREE_FRACTION = 0.1
@@ -157,8 +158,20 @@ def _workers(subject: _Subject) -> Result:
         for entry in entries[:_NAMED_KINDS]
     ]
     more = f" and {len(entries) - len(kinds)} more" if len(entries) > len(kinds) else ""
+    message = f"no worker for {', '.join(kinds)}{more}"
     remedy = "start a worker on the module that defines these tasks, or cancel the jobs if the kind is misspelled"
-    return Result(WARNING, f"no worker for {', '.join(kinds)}{more}", remedy, "telha worker MODULE")
+    # The tick of a deleted periodic task looks the same as one whose worker is down, so only the operator can decide.
+    if ticks := [job for entry in entries[:_NAMED_KINDS] for job in _pending_ticks(subject.host.queue, entry)]:
+        periodic = ", ".join(dict.fromkeys(job.kind for job in ticks))
+        remedy += f"; if you have deleted the periodic tasks among them ({periodic}), cancel their leftover ticks"
+        return Result(WARNING, message, remedy, " ".join(["telha jobs cancel", *(str(job.job_id) for job in ticks)]))
+    return Result(WARNING, message, remedy, "telha worker MODULE")
+
+
+def _pending_ticks(queue: Queue, entry: UnservedKind) -> list[JobRecord]:
+    limit = min(entry.pending, _SAMPLED_JOBS)  # asking for more than exist would scan the other kinds to the end
+    jobs = queue.list(entry.scope, state=JobState.PENDING, kinds=Exact(entry.kind), limit=limit)
+    return [job for job in jobs if is_tick_key(job.idempotency_key or "", job.headers)]
 
 
 def _schedules(subject: _Subject) -> Result:

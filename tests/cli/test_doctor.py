@@ -11,7 +11,7 @@ from functools import partial
 
 import pytest
 
-from telha_queue import JobSpec, Queue, QueueConfig, Scope
+from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope
 from telha_queue.doctor import hosts
 from telha_queue.doctor.checks import CHECKS, diagnose
 from telha_queue.doctor.hosts import host_of
@@ -23,6 +23,8 @@ from telha_queue.server.tokens import Tokens
 from telha_queue.shared import service
 from telha_queue.shared.launch import describe
 from telha_queue.testing import memory_queue
+from telha_queue.worker import periodic, task
+from telha_queue.worker.periodic import PeriodicScheduler
 from tests.cli.conftest import ACME
 
 DAY = 86_400
@@ -199,6 +201,27 @@ def test_kind_without_a_worker(clock):
         assert check(queue, "workers")[:2] == ("warning", "no worker for mail (1 pending)")
         queue.announce_worker(None, "mail", worker_id="w", started_at=1)
         assert check(queue, "workers").status == "passed"
+
+
+def test_leftover_tick_of_a_deleted_periodic_task(telha, open_queue, path, clock):
+    def leave_tick(queue):
+        PeriodicScheduler(queue, [periodic(every_secs=60)(task("report")(lambda job: None))], ACME).schedule_next()
+        queue.enqueue(ACME, "report")
+        return queue.list(ACME, kinds="report")
+
+    with Queue.open(path, clock=clock) as queue:
+        tick, manual = sorted(leave_tick(queue), key=lambda job: not job.headers)
+        clock.advance(120)
+        finding = check(queue, "workers")
+    assert (finding.message, finding.command) == (
+        "no worker for report (2 pending)",
+        f"telha jobs cancel {tick.job_id}",
+    )
+    assert "start a worker" in finding.remedy
+    assert "if you have deleted the periodic tasks among them (report)" in finding.remedy
+    run_remedy(telha, finding._asdict())
+    with open_queue() as queue:
+        assert [job.job_id for job in queue.list(ACME, state=JobState.PENDING)] == [manual.job_id]
 
 
 def test_retention_of_completed_jobs_alone(clock):
