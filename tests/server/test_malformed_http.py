@@ -140,6 +140,22 @@ def test_cross_origin_request_rejected(jobs: Queue, http_client: HttpClientFacto
     assert jobs.list() == []
 
 
+def test_default_port_of_the_origin_may_be_explicit(http_client: HttpClientFactory) -> None:
+    client = http_client()
+    for host, origin, status in (
+        ("localhost:443", "https://localhost", 201),
+        ("localhost", "https://localhost:443", 201),
+        ("localhost:80", "http://localhost", 201),
+        ("[::1]:443", "https://[::1]", 201),
+        ("localhost:443", "http://localhost", 403),
+        ("localhost:80", "https://localhost", 403),
+        ("localhost:8443", "https://localhost", 403),
+        ("localhost:443", "https://localhost:8443", 403),
+    ):
+        response = client.post(ITEMS, json={"kind": "x"}, headers={"Host": host, "Origin": origin})
+        assert response.status_code == status, (host, origin)
+
+
 def test_same_origin_and_configured_host_accepted(http_client: HttpClientFactory, serve: Serve) -> None:
     client = http_client(server=serve(hosts=("queue.example",)))
     base_url = str(client.base_url).rstrip("/")

@@ -34,6 +34,7 @@ REST_OF_BODY = "rest_of_body"
 _HTTP2_PREFACE_METHOD = "PRI"
 """The HTTP/2 connection preface parses as an HTTP/1 request with this method."""
 _LOCAL_NAMES = ("localhost", "127.0.0.1", "::1")
+_DEFAULT_PORTS = {"http": ":80", "https": ":443"}
 _HEADERS = ((b"x-content-type-options", b"nosniff"), (b"referrer-policy", b"same-origin"))
 
 
@@ -96,7 +97,7 @@ class RequestGuard:
         if name not in self._allowed_hosts and not _is_ip_address(name):
             raise PermissionDenied("the Host header does not name this server; allow a name with --host NAME")
         origin = request.headers.get("origin")
-        if origin is not None and origin.partition("://")[2] != host:
+        if origin is not None and not _is_same_origin(origin, host):
             hint = "; the proxy must forward Host unchanged, with its port" if self._is_proxied else ""
             raise PermissionDenied(f"cross-origin requests are not allowed: the Origin header must match Host{hint}")
         if origin is not None and self._requires_https(request) and not origin.startswith("https://"):
@@ -196,6 +197,13 @@ def _with_default_headers(send: Send) -> Send:
         await send(message)
 
     return send_with_headers
+
+
+def _is_same_origin(origin: str, host: str) -> bool:
+    """Compare an Origin with a Host. Browsers omit the default port of the scheme, but a proxy may add it."""
+    scheme, _, authority = origin.partition("://")
+    default_port = _DEFAULT_PORTS.get(scheme, "")
+    return authority.removesuffix(default_port) == host.removesuffix(default_port)
 
 
 def _host_name(request: Request) -> str:
