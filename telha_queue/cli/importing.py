@@ -134,6 +134,8 @@ class _Importer:
     ) -> None:
         self.rejected = 0
         self._created = self._existed = self._updated = 0
+        self._carried: set[UUID] = set()
+        """The jobs that this run has created from a workflow's line, and whose own lines have not been counted."""
         self._refused: Counter[str] = Counter()
         self._membership = None if queue is None else Membership(queue.find, queue.data(STEPS_FAMILY))
         self._queue = queue
@@ -342,7 +344,7 @@ class _Importer:
             if queue is not None and isinstance(copy, JobRecord):  # its key may belong to an unrelated job
                 is_own = copy.headers.get(IMPORTED_HEADER) == str(source.job_id)
                 if is_own:
-                    workflow_progress.restore(queue, copy, original)
+                    self._carried.update(workflow_progress.restore(queue, copy, original))
                     for old_id, new_id in workflow_progress.nested_copies(queue, copy, original):
                         self._state.add_nested_copy(old_id, new_id)
         except (
@@ -359,9 +361,16 @@ class _Importer:
         if is_own:
             self._state.keep_progress(source.job_id)
         self._record([(job, copy)])
-        self._created += copy.is_new
-        self._existed += not copy.is_new
+        self._count(copy)
         return True
+
+    def _count(self, copy: JobRecord | PredictedJob) -> None:
+        """Count a line as created if this run has created its job, even from the line of the job's workflow."""
+        if copy.is_new or copy.job_id in self._carried:
+            self._carried.discard(copy.job_id)
+            self._created += 1
+        else:
+            self._existed += 1
 
     def _refusal(self, spec: JobSpec, source: job_lines.Source, old_id: UUID) -> str | None:
         """Return the reason to skip a workflow's job. A copy without its progress starts again."""
@@ -447,7 +456,7 @@ class _Importer:
             elif self._is_displaced(job, outcome):
                 displaced.append(job._replace(spec=job.spec._replace(unique=None)))
             else:
-                self._existed += 1
+                self._count(outcome)
                 existing.append((job, outcome))
         self._record(existing)
         if displaced:

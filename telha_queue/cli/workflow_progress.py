@@ -186,11 +186,15 @@ def _check_rights(queue: Queue, scope: Scope) -> None:
         tx.delete(STEPS_FAMILY, Rows(queue, scope, UUID(int=0)).open_step)
 
 
-def restore(queue: Queue, copy: JobRecord, original: Carried) -> None:
-    """Give a parked copy its rows and jobs, and let it run. Does nothing to any other job."""
+def restore(queue: Queue, copy: JobRecord, original: Carried) -> list[UUID]:
+    """Give a parked copy its rows and jobs, and let it run. Does nothing to any other job.
+
+    Returns the ids of the jobs that it has created from those in the line.
+    """
     is_parked = (copy.not_before or 0) >= _before_expiry(copy, copy.created_at + _PARKED_US // 2)
     if copy.state is not JobState.PENDING or copy.lease_generation or not is_parked:
-        return
+        return []
+    created = []
     new_ids = {original.job_id: copy.job_id}
     for job in original.jobs:
         depends_on = [new_ids.get(each, each) for each in job.waits_for]
@@ -201,7 +205,9 @@ def restore(queue: Queue, copy: JobRecord, original: Carried) -> None:
         spec = moved_to(job.first_spec(queue.now_us()), copy.job_id)._replace(depends_on=depends_on or None)
         record = queue.enqueue(copy.scope, **spec._asdict())
         new_ids[job.job_id] = record.job_id
-        restore(queue, record, job)
+        if record.is_new:
+            created.append(record.job_id)
+        created += restore(queue, record, job)
     keys = RowKeys(copy.scope.key, copy.job_id)
     for batch in batches(original.rows.items(), lambda pair: len(pair[1])):
         with queue.transaction() as tx:
@@ -212,6 +218,7 @@ def restore(queue: Queue, copy: JobRecord, original: Carried) -> None:
         queue.reschedule(copy.scope, copy.job_id, not_before=original.spec.not_before or queue.now_us())
     else:
         queue.cancel(copy.scope, copy.job_id, reason=original.error)
+    return created
 
 
 def nested_copies(queue: Queue, copy: JobRecord, original: Carried) -> Iterator[tuple[UUID, UUID]]:

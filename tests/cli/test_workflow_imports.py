@@ -123,6 +123,21 @@ def test_imported_workflow_resumes(telha, open_queue, load, target, monkeypatch,
             assert {str(job.state) for job in queue.list(ACME)} == {"completed"}
 
 
+@pytest.mark.parametrize("order", [[], ["--newest"]], ids=["queue", "newest"])
+@pytest.mark.parametrize("waits_for", ["children", "signal", "time"])
+def test_nothing_already_existed_in_an_empty_queue(telha, open_queue, load, target, order, waits_for):
+    def waits(flow):
+        flow.defer("refund", JobSpec("refund"))
+        flow.wait("approved", timeout_secs=600) if waits_for == "signal" else flow.sleep("pause", 600)
+
+    with open_queue() as queue:
+        Payroll().begin(queue) if waits_for == "children" else Run(queue, waits).run()
+    lines = telha("jobs", "export", *order).stdout
+    first, second = load(lines, *target[0]), load(lines, *target[0])
+    assert (first["created"] + first.get("refused", 0), first["existed"]) == (len(lines.splitlines()), 0)
+    assert (second["created"], second["existed"]) == (0, first["created"])
+
+
 @pytest.mark.parametrize("is_race", [False, True])
 def test_import_runs_no_loser_or_cancelled_child(telha, open_queue, load, target, is_race):
     def function(flow):
