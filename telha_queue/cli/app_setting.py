@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import sys
 from contextlib import chdir, nullcontext, redirect_stdout
+from difflib import get_close_matches
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -14,12 +15,13 @@ from click.core import ParameterSource
 from telha_queue._internal.platform import has_trusted_owner
 from telha_queue._internal.text import environment_value
 from telha_queue.cli.connection import LOCATION_KEY, PATH_VARIABLE, SERVER_KEY, SERVER_VARIABLE, has_queue_flag
-from telha_queue.cli.exits import CommandError
+from telha_queue.cli.exits import CommandError, print_error
 
 if TYPE_CHECKING:
     from telha_queue.app import App
 
 APP_VARIABLE = "TELHA_APP"
+_TASKS_KEY = "telha_queue.cli.tasks"  # in click's Context.meta: the App that was imported, and its module's other tasks
 
 
 class Target(NamedTuple):
@@ -66,7 +68,7 @@ def adopt_app(ctx: click.Context) -> App | None:
     if (target := Target(params["app"]) if params["app"] else _project_target()) is None:
         return None
     with redirect_stdout(sys.stderr):  # the command's output may be parsed
-        app, _ = target.load_app()
+        app, _ = ctx.meta[_TASKS_KEY] = target.load_app()
     app.close()  # if the module opened the queue, a command that needs it exclusively would fail
     if not has_queue:
         location = ctx.meta[LOCATION_KEY] = app._source.location
@@ -74,6 +76,17 @@ def adopt_app(ctx: click.Context) -> App | None:
         if "path" in params:
             params["path"] = location.address if location.is_directory else None
     return app
+
+
+def warn_of_unknown_kind(kind: str) -> None:
+    """Warn if the command has an app that lacks this task. It is no error, because another program may have it."""
+    if (loaded := click.get_current_context().meta.get(_TASKS_KEY)) is None:
+        return
+    app, others = loaded
+    kinds = {getattr(task, "kind", "") for task in (*app.tasks, *others)}
+    if kind not in kinds:
+        hint = "".join(f"; did you mean {match!r}?" for match in get_close_matches(kind, kinds, 1))
+        print_error(f"warning: the app has no task {kind!r}, so its workers will not run these jobs{hint}")
 
 
 def _project_target() -> Target | None:

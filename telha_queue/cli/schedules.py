@@ -10,6 +10,7 @@ from typing import IO, TYPE_CHECKING, Any
 import click
 
 from telha_queue.cli import arguments, exits, tables
+from telha_queue.cli.app_setting import warn_of_unknown_kind
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import Command, create_option, integer_option, queue_options
 from telha_queue.cli.workers import periodic_table
@@ -188,6 +189,7 @@ def add(path: str | None, as_json: bool, name: str, scope: Scope, replace: bool,
         raise exits.CommandError("pass --cron or --every, as in --cron '0 2 * * *' or --every 15m")
     store = set_schedule if replace else add_schedule
     _apply(path, as_json, lambda queue: store(queue, scope, name, JobSpec(**job), **timing), create)
+    warn_of_unknown_kind(job["kind"])
 
 
 @click.command()
@@ -205,6 +207,8 @@ def edit(path: str | None, as_json: bool, name: str, scope: Scope, **options: An
     if not (job or timing):
         raise exits.CommandError("nothing to change; pass an option such as --cron or --payload")
     _apply(path, as_json, lambda queue: edit_schedule(queue, scope, name, lambda old: old._replace(**job), **timing))
+    if "kind" in job:
+        warn_of_unknown_kind(job["kind"])
 
 
 @click.command()

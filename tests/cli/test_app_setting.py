@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from telha_queue import Queue, connect
+from telha_queue.cli import exits
 from telha_queue.cli.connection import open_and_log
 from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
@@ -51,6 +52,23 @@ def test_precedence(run, monkeypatch) -> None:
     assert "from the app" in run("--app outlet stats").stderr
     for words in "stats --path other", "fsck other", "snapshot other copy", "stats --app outlet --path other":
         assert "from the command line" in run(words).stderr
+
+
+def test_schedule_of_an_unknown_kind_is_stored_with_a_warning(run) -> None:
+    assert "no task" not in run("schedules add known x --cron @daily --create").stderr
+    for words in "schedules add typo xx --cron @daily --app outlet", "schedules edit known --kind xx":
+        result = run(f"{words} --json")
+        assert json.loads(result.stdout)["definition"]["job"]["kind"] == "xx"
+        assert "the app has no task 'xx', so its workers will not run these jobs; did you mean 'x'?" in result.stderr
+    assert "no task" not in run("schedules add other xx --cron @daily --path queue").stderr
+
+
+@pytest.mark.parametrize("words", ["jobs enqueue x --create", "jobs enqueue x --create --path host=db", "worker"])
+def test_command_creates_no_directory_for_a_connection_string(run, tmp_path: Path, words: str) -> None:
+    (tmp_path / "outlet.py").write_text(MODULE.format("'host=db'"))
+    result = run(words)
+    assert (result.exit_code, (tmp_path / "host=db").exists()) == (exits.NO_QUEUE, False)
+    assert "postgresql://USER@HOST:PORT/DBNAME" in result.stderr
 
 
 def test_options_of_list_work_without_it(run) -> None:
