@@ -1,5 +1,6 @@
 """A process task's log keeps its context, but never shows what only the worker's formatter knows to redact."""
 
+import json
 import subprocess
 import sys
 
@@ -121,25 +122,23 @@ if __name__ == "__main__":
         Registry.known.add(secret)
         render.enqueue(secret).result(60)
 """
-HOLDERS = "global pattern flag choice object module class cache function import environment"
-FROM_WORKER = {
-    "message": ["- - called ***"],
-    "extra": ["- - called ***"],
-    "shortening": ["- - called text"],
+HOLDERS = "global pattern flag choice object module class cache function import environment dynamic"
+WITHOUT_MESSAGE = {
+    "extra": ["- - called public", "- - called ***"],
+    "shortening": ["- - called text", "- - called text"],
     "raising": [],
 }
-"""What the worker's formatter makes of the record with the secret."""
+"""The lines of the formatters that do not print the whole message, and so always run in the worker."""
 
 
 @pytest.mark.matrix
 def test_task_formats_until_the_worker_sets_something_that_the_formatter_reads(tmp_path):
     (tmp_path / "settings.py").write_text(SETTINGS)
     run_script(SCRIPT, tmp_path)
-    later_lines = {f"{line}-{holder}": FROM_WORKER[line] for line in FROM_WORKER for holder in HOLDERS.split()}
-    later_lines |= {f"{line}-dynamic": FROM_WORKER[line] for line in ("message", "extra")}
-    later_lines |= {f"{line}-unset": ["r1 u7 called hunter2"] for line in FROM_WORKER}
-    written = {name: (tmp_path / f"{name}.log").read_text().splitlines() for name in later_lines}
-    assert written == {name: ["r1 u7 called public", *lines] for name, lines in later_lines.items()}
+    lines = {"message": ["r1 u7 called public", "- - called ***"], **WITHOUT_MESSAGE}
+    expected = {f"{line}-{holder}": lines[line] for line in lines for holder in HOLDERS.split()}
+    expected["message-unset"] = ["r1 u7 called public", "r1 u7 called hunter2"]
+    assert {name: (tmp_path / f"{name}.log").read_text().splitlines() for name in expected} == expected
 
 
 CONTEXT_SCRIPT = """
@@ -219,7 +218,7 @@ HIDDEN = []
 class RedactingFields(logging.Formatter):
     def format(self, record):
         values = ["***" if key in HIDDEN or value in HIDDEN else value for key, value in record.data.items()]
-        return json.dumps([request.get(), *values])
+        return json.dumps([request.get(), record.getMessage(), *values])
 
 handler = RotatingFileHandler("shop.log")
 handler.addFilter(bool)
@@ -243,7 +242,8 @@ if __name__ == "__main__":
 @pytest.mark.matrix
 def test_field_that_only_the_worker_redacts_by_key_or_value_stays_out_of_json(tmp_path):
     run_script(FIELDS_SCRIPT, tmp_path)
-    assert (tmp_path / "shop.log").read_text().splitlines() == ['["r1", "public"]', '["-", "***"]', '["-", "***"]']
+    lines = [json.loads(line) for line in (tmp_path / "shop.log").read_text().splitlines()]
+    assert lines == [["r1", "called", "public"], ["-", "called", "***"], ["-", "called", "***"]]
 
 
 STRINGS_SCRIPT = """
@@ -321,3 +321,38 @@ if __name__ == "__main__":
 def test_handler_behind_a_queue_handler_formats_only_in_the_worker(tmp_path):
     run_script(QUEUED_SCRIPT, tmp_path)
     assert (tmp_path / "shop.log").read_text() == "formatted in the worker\n"
+
+
+ENVIRONMENT_SCRIPT = """
+import contextvars, logging, os, types
+from logging.handlers import RotatingFileHandler
+from telha_queue import App
+
+app, log, request = App("jobs"), logging.getLogger("shop"), contextvars.ContextVar("request", default="-")
+
+class Lines(logging.Formatter):
+    def format(self, record):
+        return f"{os.getenv('SHOP_STAGE', 'dev')} {request.get()} {record.user.id} {record.getMessage()}"
+
+handler = RotatingFileHandler("shop.log", maxBytes=10**6, backupCount=1)
+handler.addFilter(bool)
+handler.setFormatter(Lines())
+log.addHandler(handler)
+
+@app.task(process=True)
+def render():
+    request.set("r1")
+    log.warning("called", extra={"user": types.SimpleNamespace(id=7)})
+
+if __name__ == "__main__":
+    with app.worker():
+        render.enqueue().result(60)
+else:
+    os.environ["ONLY_IN_THE_TASK_PROCESS"] = "1"  # as the worker sets one when it runs at a terminal
+"""
+
+
+@pytest.mark.matrix
+def test_unrelated_environment_variable_costs_neither_the_context_nor_the_line(tmp_path):
+    run_script(ENVIRONMENT_SCRIPT, tmp_path)
+    assert (tmp_path / "shop.log").read_text() == "dev r1 7 called\n"
