@@ -161,7 +161,10 @@ def _longest_delay(errors: Iterable[Retry | Released]) -> float | None:
 
 
 def advise(error: BaseException, advice: Retry | Permanent) -> None:
-    """Classify a library's exception like `advice`, unless a rule names its class. `except` still sees the original."""
+    """Classify a library's exception like `advice`, unless a rule of the app names its class.
+
+    The default rules and a rule for Exception do not count. An `except` clause still sees the original.
+    """
     vars(error)[_ADVICE] = advice
 
 
@@ -262,7 +265,8 @@ class ErrorRules:
         if isinstance(error, (Permanent, Retry, Released)):
             return not isinstance(error, Permanent)
         for error_class in type(error).__mro__:
-            if error_class is Exception and _ADVICE in vars(error):  # more specific than a catch-all rule
+            is_default = error_class in TRANSIENT and error_class not in self.permanent
+            if (error_class is Exception or is_default) and _ADVICE in vars(error):  # the advice is more specific
                 return isinstance(vars(error)[_ADVICE], Retry)
             if error_class in (Exception, BaseException) and isinstance(error, BaseExceptionGroup):
                 return None  # a catch-all rule applies to the members

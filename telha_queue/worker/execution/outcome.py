@@ -113,7 +113,7 @@ def failure_of(error: BaseException, *, retryable: bool = True, delay_secs: floa
 
     Each has its type, message and notes, followed by as much of the end of its traceback as fits.
     """
-    related = _related_errors(error)
+    related = related_errors(error)
     omitted = len(related) - _MAX_EXCEPTIONS
     if omitted > 0:  # keep both ends: the root cause comes last
         del related[_MAX_EXCEPTIONS // 2 : -_MAX_EXCEPTIONS // 2]
@@ -148,7 +148,7 @@ def free_locals(error: BaseException) -> None:
     Any such variable that refers to the exception forms a cycle, and the collector counts objects rather than bytes.
     """
     cleared: set[FrameType] = set()
-    for _, member in _related_errors(error):
+    for _, member in related_errors(error):
         frame: FrameType | None
         for frame, _ in traceback.walk_tb(member.__traceback__):
             # CPython tracks a frame once its call has ended. `traceback.clear_frames` would also close suspended
@@ -159,7 +159,7 @@ def free_locals(error: BaseException) -> None:
                 frame = frame.f_back
 
 
-def _related_errors(error: BaseException) -> list[tuple[str, BaseException]]:
+def related_errors(error: BaseException) -> list[tuple[str, BaseException]]:
     """List the exception, its group members and its causes depth first, each once and with a label."""
     found: dict[int, tuple[str, BaseException]] = {}
     stack = [("", error)]
