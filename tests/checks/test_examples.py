@@ -27,7 +27,8 @@ EXAMPLES = [
 
 def lacks_package(program: str) -> bool:
     """Return whether an example needs the extra test-examples, and that extra is not installed."""
-    return "from agents import" in program and find_spec("agents") is None
+    packages = {"from agents import": "agents", "from pydantic_ai.mcp import": "fastmcp"}
+    return any(line in program and find_spec(package) is None for line, package in packages.items())
 
 
 def run_example(program: str, directory: Path) -> subprocess.CompletedProcess[str]:

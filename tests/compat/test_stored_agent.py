@@ -2,7 +2,6 @@
 
 import pytest
 
-from telha_queue.errors import NotEnded
 from telha_queue.testing import run_due
 from tests.compat import test_stored_workflows
 
@@ -24,7 +23,7 @@ def test_stored_run_makes_only_its_remaining_calls(app):
     assert effects == ["refund", "request"]
 
 
-def test_stored_run_notices_another_prompt(app):
-    with pytest.raises(NotEnded, match="StepMismatch"):
-        resume(app, effects := [], prompt="changed")
-    assert effects == []
+def test_stored_run_notices_another_prompt(app, caplog):
+    assert resume(app, effects := [], prompt="changed")[2] == "changed ORDER STOCK REFUND"
+    assert effects == ["refund", "request"]
+    assert "has another prompt than its stored run" in caplog.text

@@ -12,12 +12,29 @@ import asyncio
 from collections import Counter
 from contextvars import ContextVar
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any
 from weakref import WeakKeyDictionary, ref
 
-from telha_queue.workflows import AsyncFlow, InvalidStep
+from pydantic_ai import AbstractToolset
+
+from telha_queue.contrib.pydantic_ai.errors import before_workflow_fails
+from telha_queue.contrib.pydantic_ai.prompts import Prompts
+from telha_queue.contrib.pydantic_ai.rejections import Rejections
+from telha_queue.contrib.pydantic_ai.run_ids import RunIds
+from telha_queue.contrib.pydantic_ai.stored import MODEL_REQUEST, StepKey, step_name
+from telha_queue.errors import JobError
+from telha_queue.workflows import AsyncFlow, InvalidStep, current_flow
 from telha_queue.workflows.inputs import value_digest
-from telha_queue.workflows.overlap.calls import Turns, branch_position
+from telha_queue.workflows.overlap.calls import Turns, branch_position, running_call
+
+
+def flow_between_steps() -> AsyncFlow | None:
+    """Return the flow if the caller is an async workflow, and is not inside a step."""
+    try:
+        return current_flow() if running_call.get() is None else None
+    except JobError:
+        return None
 
 
 @dataclass(eq=False)
@@ -35,17 +52,33 @@ class Run:
     """The first wave at which its task existed."""
     turns: Turns
     """Shared by the runs of one task. It lets a handler wait for the same signal after each reply of the model."""
+    agent_name: str = ""
     key: str = ""
     """Empty until its prompt is known."""
     unchecked_prompt: str | None = None
     """The digest of a numbered run's prompt, until its first request, which stores it."""
     is_active: bool = False
+    has_late_steps: bool | None = None
+    """Whether the calls of late toolsets are steps, as its first reply records. None until then."""
+    reached_calls: set[tuple[int, str | None]] = field(default_factory=set)
+    """The turn and id of each tool call that has reached a toolset that the adapter knows."""
+    rejections: Rejections = field(default_factory=Rejections)
     _counts: Counter[tuple[object, ...]] = field(default_factory=Counter)
 
-    def next_key(self, *operation: object) -> tuple[object, ...]:
-        """Return the identity of the next operation with this description."""
-        self._counts[operation] += 1
-        return self.key, *operation, self._counts[operation]
+    def upcoming_key(self, label: str, turn: int, call_id: str | None) -> StepKey:
+        """Return the key of the next operation with this description. A call id is unique only within its turn."""
+        operation = label, turn, call_id
+        return StepKey(step_name(self.agent_name, label), (self.key, *operation, self._counts[operation] + 1))
+
+    def request_key(self, turn: int) -> StepKey:
+        """Return the key of the next model request in a turn."""
+        return self.upcoming_key(MODEL_REQUEST, turn, None)
+
+    def take_key(self, label: str, turn: int, call_id: str | None) -> StepKey:
+        """Like `upcoming_key`, and count the operation."""
+        key = self.upcoming_key(label, turn, call_id)
+        self._counts[label, turn, call_id] += 1
+        return key
 
     def may_precede(self, other: Run) -> bool:
         """Whether this run could come before an equal one that has come first."""
@@ -60,9 +93,15 @@ _by_flow: WeakKeyDictionary[AsyncFlow, Runs] = WeakKeyDictionary()
 class Runs:
     """The agents' runs in one call of a workflow's function. It must not refer to the flow, which is its weak key."""
 
-    def __init__(self) -> None:
+    def __init__(self, flow: AsyncFlow) -> None:
         self.by_id: dict[str | None, Run] = {}
-        """By the library's run id, which differs in a replay."""
+        """By the library's run id, which may differ in a replay."""
+        self.ids = RunIds(flow)
+        self.prompts: dict[str, Prompts] = {}
+        """By the agent's name."""
+        self.inner_leaves: list[AbstractToolset[Any]] = []
+        """The toolsets that `TelhaDurability` has seen of the run that is starting."""
+        flow._replay.error_observers.append(partial(before_workflow_fails, self.ids))
         self._equal_runs: dict[str, list[Run]] = {}
         self._count = self._wave = 0
         self._is_wave_open = False
@@ -72,7 +111,7 @@ class Runs:
     @staticmethod
     def of(flow: AsyncFlow) -> Runs:
         """Return those of a flow."""
-        return _by_flow.get(flow) or _by_flow.setdefault(flow, Runs())
+        return _by_flow.get(flow) or _by_flow.setdefault(flow, Runs(flow))
 
     def start(self, flow: AsyncFlow, run_id: str | None) -> Run:
         """Record a run. Must be called in the task of the agent's caller."""
@@ -112,7 +151,8 @@ class Runs:
             )
             flow._replay.halt(InvalidStep(problem))
         equal_runs.append(run)
-        run.key = f"{description}.{len(equal_runs)}"
+        run.agent_name, run.key = agent_name, f"{description}.{len(equal_runs)}"
+        self.prompts.setdefault(agent_name, Prompts(agent_name))
         run.unchecked_prompt = None if run.is_in_branch else value_digest(prompt)
 
 

@@ -6,11 +6,25 @@ import os
 
 import pytest
 
+from telha_queue import QueueConfig
+from telha_queue.testing import ManualClock, memory_queue
+
 os.environ.setdefault("PYDANTIC_AI_NO_BANNER", "1")
 
 
 def pytest_ignore_collect(config):
     return True if config.getoption("--quick") else None
+
+
+@pytest.fixture
+def clock():
+    return ManualClock()
+
+
+@pytest.fixture
+def queue(clock):
+    with memory_queue(QueueConfig(max_attempts=3, backoff_base_secs=0), clock) as queue:
+        yield queue
 
 
 @pytest.fixture(autouse=True)

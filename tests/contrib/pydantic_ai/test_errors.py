@@ -6,33 +6,33 @@ import sys
 
 import pydantic_ai
 import pytest
-from pydantic_ai import Agent, CallDeferred, DeferredToolRequests, ModelRetry, UsageLimits, exceptions
+from pydantic_ai import (
+    Agent,
+    CallDeferred,
+    DeferredToolRequests,
+    ModelResponse,
+    ModelRetry,
+    RunContext,
+    TextPart,
+    Tool,
+    UsageLimits,
+    exceptions,
+)
 from pydantic_ai.exceptions import ModelHTTPError
 from pydantic_ai.models.fallback import FallbackModel
 from pydantic_ai.models.function import FunctionModel
 from pydantic_ai.models.openai import OpenAIChatModel
 from pydantic_ai.providers.openai import OpenAIProvider
 
-from telha_queue import App, AsyncFlow, JobState, QueueConfig
+from telha_queue import App, AsyncFlow, JobState
 from telha_queue.contrib.pydantic_ai import TelhaDurability
-from telha_queue.testing import ManualClock, memory_queue
+from telha_queue.errors import JobFailed
 from telha_queue.worker import ErrorRules, Permanent, Retry, Throttled
 from tests.contrib.pydantic_ai.support import Counted, Script, answering
 from tests.torture.agents.chat import final_items
 from tests.torture.agents.model_server import ModelServer
 from tests.torture.agents.worker import emit_text
 from tests.workflows.harness import Run
-
-
-@pytest.fixture
-def clock():
-    return ManualClock()
-
-
-@pytest.fixture
-def queue(clock):
-    with memory_queue(QueueConfig(max_attempts=3, backoff_base_secs=0), clock) as queue:
-        yield queue
 
 
 def http_error(status_code, category=None, **options):
@@ -230,3 +230,114 @@ def test_missing_or_unsupported_library_is_reported(monkeypatch, version):
         monkeypatch.delitem(sys.modules, name)
     with pytest.raises(ImportError, match=f"2.85 or a later 2.x, not {version}: " if version else "pydantic-ai extra"):
         importlib.import_module("telha_queue.contrib.pydantic_ai")
+
+
+def replying(*states):
+    """Return an agent whose replies have these states, and the last one from then on."""
+    requests = []
+
+    async def respond(messages, info):
+        requests.append(state := states[min(len(requests), len(states) - 1)])
+        if state == "empty":
+            raise exceptions.ModelEmptyResponseError("m", "the stream ended without an event")
+        return ModelResponse([TextPart(f"{state} #{len(requests)}")], state=state)
+
+    return Agent(FunctionModel(respond), name="support", capabilities=[TelhaDurability()])
+
+
+@pytest.mark.parametrize("state", ["empty", "incomplete"])
+def test_reply_that_was_cut_off_is_requested_again(queue, state):
+    seen = []
+    assert (Run(queue, catching(replying(state, state, "complete"), seen)).result(), seen) == ("complete #3", [])
+
+
+def test_last_attempt_keeps_an_incomplete_reply_with_a_warning(queue, caplog):
+    assert Run(queue, answering(replying("incomplete"))).result() == "incomplete #3"
+    assert sum("keeps a reply that ended before its last event" in each for each in caplog.messages) == 1
+
+
+def test_last_attempt_raises_the_error_of_an_empty_reply(queue):
+    record = Run(queue, answering(replying("empty"))).run()
+    assert (record.attempts, record.last_error.partition(":")[0]) == (3, "ModelEmptyResponseError")
+
+
+def hanging(calls, **options):
+    async def hang() -> str:
+        calls.append(None)
+        await asyncio.Event().wait()
+
+    return Script("hang").agent(Tool(hang, **options))
+
+
+@pytest.mark.parametrize(("transient", "attempts"), [((), 1), ((exceptions.RunTimedOut,), 3)])
+@pytest.mark.parametrize("is_grouped", [False, True])
+def test_timeout_of_a_run_is_retried_only_if_a_rule_names_it(queue, is_grouped, transient, attempts):
+    run_agent = answering(hanging([]), timeout=0.3)
+
+    async def in_a_group(flow):
+        async with asyncio.TaskGroup() as group:
+            group.create_task(run_agent(flow))
+
+    record = Run(queue, in_a_group if is_grouped else run_agent).run(rules=ErrorRules().extended(transient=transient))
+    assert (record.state, record.attempts) == (JobState.DEAD, attempts)
+    assert "RunTimedOut" in record.last_error
+
+
+def test_resumed_run_gets_a_new_deadline(queue):
+    deadlines = []
+
+    async def a(ctx: RunContext) -> str:
+        deadlines.append(ctx.deadline)
+        if len(deadlines) == 1:
+            raise Retry(delay_secs=0)
+        return "done"
+
+    assert Run(queue, answering(Script("a").agent(a), timeout=60)).result() == "go done #2"
+    assert deadlines[0] < deadlines[1]
+
+
+@pytest.mark.parametrize("is_of_run", [True, False])
+def test_workflow_that_goes_on_after_a_timeout_is_told_which_kind_to_avoid(queue, is_of_run):
+    calls = []
+
+    async def workflow(flow):
+        run = asyncio.create_task(hanging(calls).run("go", timeout=2 if is_of_run else None))
+        while not (calls or run.done()):
+            await asyncio.sleep(0)  # sleep: takes no time
+        if not is_of_run:
+            run.cancel()
+        await asyncio.gather(run, return_exceptions=True)
+        await flow.step("apologize", str)
+
+    summary = Run(queue, workflow).run().last_error.splitlines()[0]
+    assert ("timeout=" in summary, "set timeouts on the model and the tools" in summary) == (is_of_run, True)
+
+
+@pytest.mark.parametrize("place", ["workflow", "handled", "tool", "task"])
+def test_api_key_in_a_rejected_header_is_not_stored(place):
+    app = App("unused")
+
+    async def ask() -> str:
+        provider = OpenAIProvider(base_url=server.url, api_key="an-invented-key\n")
+        provider.client.max_retries = 0
+        capabilities = [] if place == "tool" else [TelhaDurability()]
+        async with Agent(OpenAIChatModel("mock", provider=provider), name="chat", capabilities=capabilities) as agent:
+            return (await agent.run("hello")).output
+
+    @app.workflow(max_attempts=1)
+    async def chat(flow: AsyncFlow) -> None:
+        try:
+            await (Script("ask").agent(ask).run("go") if place == "tool" else ask())
+        except exceptions.ModelAPIError:
+            if place == "handled":
+                await flow.step("apologize", str)
+            raise
+
+    job = app.task(max_attempts=1)(ask) if place == "task" else chat
+    with ModelServer(lambda body: ([], [], None)) as server, app.testing():
+        handle = job.enqueue()
+        with pytest.raises(JobFailed):
+            handle.result(60)
+        stored = f"{handle.record().last_error} {[each.exception for each in handle.steps()] if job is chat else ''}"
+    assert "check the API key" in stored
+    assert "an-invented-key" not in stored

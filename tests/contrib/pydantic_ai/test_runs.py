@@ -15,7 +15,7 @@ from telha_queue.contrib.pydantic_ai import TelhaDurability
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Permanent, Retry
 from telha_queue.workflows import current_flow
-from tests.contrib.pydantic_ai.support import Counted, Script, answering
+from tests.contrib.pydantic_ai.support import Counted, Script, answering, pass_turns
 from tests.workflows.harness import Run
 
 
@@ -23,11 +23,6 @@ from tests.workflows.harness import Run
 def queue():
     with memory_queue() as queue:
         yield queue
-
-
-async def pass_turns(count):
-    for _ in range(count):
-        await asyncio.sleep(0)  # sleep: takes no time
 
 
 def replayed(queue, function):

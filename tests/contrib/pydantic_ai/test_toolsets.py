@@ -1,0 +1,176 @@
+"""How a tool of a late toolset leaves its step, and what the user is told about a tool that cannot be one."""
+
+from dataclasses import dataclass, field, replace
+
+import pytest
+from pydantic_ai import Agent, FunctionToolset, RunContext, Tool, WrapperToolset
+from pydantic_ai.capabilities import AbstractCapability, PrefixTools
+
+from telha_queue import JobState
+from telha_queue.contrib.pydantic_ai import TelhaDurability
+from telha_queue.workflows import current_flow
+from tests.contrib.pydantic_ai.support import Counted, Script
+from tests.contrib.pydantic_ai.toolset_kinds import LATE_KINDS, calling, mcp_toolset, runner
+from tests.workflows.harness import Run
+
+OPT_OUTS = {"tool": lambda: {"durable": False}, "option": lambda: {"durability": TelhaDurability(all_toolsets=False)}}
+
+
+def resuming(run, **options):
+    async def workflow(flow):
+        output = (await run("go", **options)).output
+        await flow.wait("resume")
+        return output
+
+    return workflow
+
+
+def finish(run):
+    assert run.run().last_error is None
+    run.signal("resume")
+    return run.result()
+
+
+async def waiting(ctx: RunContext, how: str) -> str:
+    return await current_flow().wait("answer", str)
+
+
+async def huge(ctx: RunContext, how: str) -> str:
+    return "x" * 2**20
+
+
+async def opaque(ctx: RunContext, how: str) -> object:
+    return object()
+
+
+@pytest.mark.parametrize("tool", [waiting, huge, opaque])
+@pytest.mark.parametrize(("kind", "opt_outs"), [("run", 2), ("constructor", 1), ("dynamic", 0)])
+def test_tool_that_cannot_be_a_step_is_told_the_opt_outs_that_apply(queue, kind, opt_outs, tool):
+    record = Run(queue, resuming(runner(kind, calling(["a"], []), tool))).run()
+    summary = record.last_error.splitlines()[0]
+    assert (record.dead_reason, summary.partition(":")[0]) == ("not_retryable", "InvalidStep")
+    assert ["durable=False" in summary, "all_toolsets=False" in summary] == [opt_outs > 0, opt_outs > 1]
+    assert "timeouts" not in summary
+
+
+@pytest.mark.parametrize("opt_out", OPT_OUTS)
+@pytest.mark.parametrize("kind", LATE_KINDS)
+def test_opt_out_repairs_a_dead_run_whose_tool_waits(queue, kind, opt_out, caplog):
+    model = calling(["a"], effects := [])
+    run = Run(queue, resuming(runner(kind, model, waiting)))
+    assert run.run().state is JobState.DEAD
+    caplog.clear()
+    run.function = resuming(runner(kind, model, waiting, **OPT_OUTS[opt_out]()))
+    run.retry()
+    run.run()
+    run.signal("answer", "yes")
+    run.signal("resume")
+    assert (run.result(), effects, caplog.messages) == ("go yes", ["request"] * 2, [])
+
+
+@pytest.mark.parametrize("opt_out", OPT_OUTS)
+def test_removing_an_opt_out_does_not_disturb_a_finished_run(queue, opt_out):
+    def act(ctx: RunContext, how: str) -> str:  # not async, which the library would require for `durable=False`
+        return "done"
+
+    run = Run(queue, resuming(runner("run", calling(["a"], []), act, **OPT_OUTS[opt_out]())))
+    run.run()
+    run.function = resuming(runner("run", calling(["a"], []), act))
+    assert finish(run) == "go done"
+
+
+@dataclass
+class Cart:
+    items: list[str] = field(default_factory=list)
+
+
+@pytest.mark.parametrize(("durable", "items", "warnings"), [(None, [], 1), (False, ["a", "b"], 0)])
+def test_tool_that_changes_deps_needs_the_opt_out(queue, caplog, durable, items, warnings):
+    async def act(ctx: RunContext, how: str) -> str:
+        ctx.deps.items.append(how)
+        return how
+
+    run_agent = runner("decorator", calling(["a", "b"], []), act, durable=durable)
+
+    async def workflow(flow):
+        await resuming(run_agent, deps=(cart := Cart()))(flow)
+        return cart.items
+
+    assert finish(Run(queue, workflow)) == items
+    assert ["deps changed" in each and "durable=False" in each for each in caplog.messages] == [True] * warnings
+
+
+def test_tool_that_only_reads_deps_causes_no_warning(queue, caplog):
+    async def act(ctx: RunContext, how: str) -> str:
+        return ctx.deps.items[0]
+
+    workflow = resuming(runner("run", calling(["a"], []), act), deps=Cart(["lamp"]))
+    assert (finish(Run(queue, workflow)), caplog.messages) == ("go lamp", [])
+
+
+def test_wrapper_that_answers_a_call_itself_is_reported_once(queue, caplog):
+    class Answering(WrapperToolset):
+        async def call_tool(self, name, tool_args, ctx, tool):
+            return "cached"
+
+    agent = Script("a", "a").agent(toolsets=[Answering(FunctionToolset([Counted("a").tool], id="tools"))])
+    assert finish(Run(queue, resuming(agent.run))) == "go cached cached #3"
+    assert ["a wrapper toolset has answered a call of 'a'" in each for each in caplog.messages] == [True]
+
+
+def test_librarys_own_tools_cause_no_warning(queue, caplog):
+    tools = FunctionToolset([Tool(Counted("a").tool, defer_loading=True)])
+    agent = Agent("test", name="support", capabilities=[TelhaDurability()])
+    assert "search_tools" in finish(Run(queue, resuming(agent.run, toolsets=[tools])))
+    assert caplog.messages == []
+
+
+def test_wrapper_that_cannot_be_copied_still_works(queue):
+    class Logging(WrapperToolset):
+        def __init__(self, wrapped, log):
+            super().__init__(wrapped)
+
+        async def for_run(self, ctx):
+            self.wrapped = await self.wrapped.for_run(ctx)
+            return self
+
+    class Wrapping(AbstractCapability):
+        def get_wrapper_toolset(self, toolset):
+            return Logging(toolset, [])
+
+    with pytest.raises(TypeError):
+        replace(Logging(FunctionToolset(), []))
+    agent = Script("a").agent(capabilities=[Wrapping()])
+    workflow = resuming(agent.run, toolsets=[FunctionToolset([Counted("a").tool])])
+    assert finish(Run(queue, workflow)) == "go a1 #2"
+
+
+@pytest.mark.parametrize("place", ["wrapper", "run"])
+def test_capability_may_be_wrapped_or_given_to_the_run(queue, place):
+    a, options = Counted("a"), {"capabilities": [TelhaDurability()]} if place == "run" else {}
+    capabilities = [PrefixTools(TelhaDurability(), prefix="x")] if place == "wrapper" else []
+    agent = Agent("test", name="support", capabilities=capabilities)
+    workflow = resuming(agent.run, toolsets=[FunctionToolset([a.tool])], **options)
+    assert (finish(Run(queue, workflow)), a.calls) == ('{"a":"a1"}', 1)
+
+
+def test_deploy_may_move_a_tool_to_the_constructor(queue):
+    calls = []
+
+    async def act(ctx: RunContext, how: str) -> str:
+        calls.append(how)
+        return "done"
+
+    run = Run(queue, resuming(runner("run", calling(["a"], []), act)))
+    run.run()
+    run.function = resuming(runner("constructor", calling(["a"], []), act))
+    assert (finish(run), calls) == ("go done", ["a"])
+
+
+@pytest.mark.timeout(300)
+@pytest.mark.parametrize(("kind", "starts"), [("mcp", 1), ("run mcp", 2)])
+def test_replay_starts_an_mcp_server_only_if_its_toolset_is_late(queue, tmp_path, kind, starts):
+    ledger = tmp_path / "ledger"
+    run = Run(queue, resuming(runner(kind, calling(["a", "b"], []), mcp_toolset(ledger))))
+    assert finish(run) == "go A B"
+    assert sorted(ledger.read_text().split()) == ["a", "b", *["start"] * starts]
