@@ -16,7 +16,7 @@ from telha_queue._internal.platform import reject_on_windows
 from telha_queue.cli import arguments
 from telha_queue.cli.app_setting import require_target
 from telha_queue.cli.connection import open_and_log, require_path, required_server, worker_queue
-from telha_queue.cli.exits import LOCKED, CommandError, before_exit
+from telha_queue.cli.exits import LOCKED, CommandError, LastActions, before_exit
 from telha_queue.cli.options import Command, EnvironmentOption, create_option, log_option, target_options
 from telha_queue.cli.worker_imports import import_reference
 from telha_queue.config import ENV_PREFIX, QueueConfig
@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from telha_queue.app import App
     from telha_queue.queue import Queue
     from telha_queue.worker import Lane, Worker
+    from telha_queue.worker.processes.exit_watchdog import ExitWatchdog
     from telha_queue.worker.processes.supervisor_link import SupervisorLink
 
 MAX_PROCESSES = 512
@@ -275,6 +276,7 @@ def worker(
     if link is not None and not link.wait_to_load():
         return
     current_link.set(link)
+    watchdog = _exit_watchdog(is_supervisor=False)
     app, source = found.load()
     settings = _worker_arguments(options, found.name.partition(":")[0])
     enable_loggers()
@@ -284,6 +286,8 @@ def worker(
         instance = _build_worker(queue, app, source, settings, _explicit_flags(options))
         current_link.set(None)
         log_handler.apply_level()  # a factory may have set up logging too
+        if watchdog is not None:
+            instance._guard_exit(watchdog)
         if link is None:
             code = instance.run(until_idle=batch, max_jobs=max_tasks, wait_for_limits=wait_for_limits)
         else:
@@ -298,7 +302,17 @@ def _supervise(processes: int) -> int:
 
     if not 1 <= processes <= MAX_PROCESSES:
         raise CommandError(f"--processes must be from 1 to {MAX_PROCESSES}, not {processes}")
-    return Supervisor([sys.executable, *sys.orig_argv[1:]], processes).run()
+    command, watchdog = [sys.executable, *sys.orig_argv[1:]], _exit_watchdog(is_supervisor=True)
+    supervisor = Supervisor(command, processes) if watchdog is None else Supervisor(command, processes, watchdog.arm)
+    return supervisor.run()
+
+
+def _exit_watchdog(*, is_supervisor: bool) -> ExitWatchdog | None:
+    """Return None in a program that invokes the click command itself, since the command must not end that program."""
+    from telha_queue.worker.processes.exit_watchdog import ExitWatchdog
+
+    owns_process = click.get_current_context().find_object(LastActions) is not None
+    return ExitWatchdog(is_supervisor=is_supervisor) if owns_process else None
 
 
 def _run_supervised(instance: Worker, link: SupervisorLink) -> int:

@@ -11,8 +11,9 @@ from telha_queue._internal.skip_locked import LOCKED_RETRY_SECS, skipping_locked
 from telha_queue.errors import JobError, JobLocked, StorageError, TooBusy
 from telha_queue.job import JobRecord, Outcomes
 from telha_queue.queue import Queue
+from telha_queue.worker.monitoring.log_stalls import TimedLogger
 
-log = logging.getLogger("telha_queue.worker")
+log = TimedLogger(logging.getLogger("telha_queue.worker"))
 
 
 def release_together(

@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 import selectors
 import threading
+from collections.abc import Callable
 from contextlib import ExitStack, closing, suppress
 from dataclasses import dataclass, field
 from typing import Any
@@ -39,6 +40,8 @@ class RunLoop:
     poller: Poller
     memory: MemoryLimit | None
     stop_notice: StopNotice = field(default_factory=StopNotice, init=False)
+    on_stop: Callable[[float], None] | None = field(default=None, init=False)
+    """Receives the grace period whenever the worker must stop, also in a signal handler. Set it before `run`."""
     has_begun: bool = field(default=False, init=False)
     has_run_out: bool = field(default=False, init=False)
     """Whether the loop has ended for lack of jobs, rather than on request."""
@@ -49,7 +52,8 @@ class RunLoop:
         self._check_startup_memory()
         self.has_begun = True
         with (
-            ShutdownSignals(worker.hurry, self.stop_notice) as signals,
+            # The signal handler calls `on_stop` itself, because this thread may be blocked in a log call.
+            ShutdownSignals(self._hurry, self.stop_notice, self._report_stop) as signals,
             closing(StatusLine(worker, self.slots.full_limits)) as status_line,
             selectors.DefaultSelector() as selector,
         ):
@@ -66,6 +70,8 @@ class RunLoop:
             interval_secs = DONE_CHECK_SECS if until_idle or has_max_jobs else _HEALTH_CHECK_SECS
             is_requested = self._watch(selector, signals, status_line, is_idle, interval_secs)
             is_unhealthy = not is_requested and not (self.lifecycle.is_stopped and worker.is_healthy)
+            if self.lifecycle.is_recycling or not self.has_run_out:  # a finite run waits for its reader, as in a pager
+                self._report_stop()
             self.stop_notice.announce()
             is_drained = worker.stop()
         if is_unhealthy:
@@ -74,6 +80,14 @@ class RunLoop:
             return EXIT_NOT_DRAINED
         is_recycled = self.lifecycle.is_recycling and is_requested and not signals.is_received
         return EXIT_RECYCLED if is_recycled else EXIT_DRAINED
+
+    def _report_stop(self) -> None:
+        if self.on_stop is not None:
+            self.on_stop(0 if self.deadline.is_hurried else self.worker.grace_secs)
+
+    def _hurry(self) -> None:
+        self.worker.hurry()
+        self._report_stop()
 
     def _status_for_supervisor(self) -> dict[str, Any]:
         return {**self.worker.status(), "full_limits": self.slots.full_limits()}

@@ -65,13 +65,14 @@ class StopSequence:
         released_before = self.worker.counters.total("released")
         self.executor.announce_stop()
         self.grace_ends_at = time.monotonic() + grace_secs
-        log.info("worker %s is stopping; waiting up to %g s for handlers", self.worker.worker_id, grace_secs)
         self.poller.stop()
         for task in self.tasks:
             task.limits.is_stopping = True
         self.limited.begin_stop(self._note_read)
         self.poller.join(_POLLER_EXIT_SECS)  # a lease call that takes longer must not delay the releases
         self._release_prefetched()
+        # Only now, because a worker whose log has stalled must still stop leasing and give up its waiting jobs.
+        log.info("worker %s is stopping; waiting up to %g s for handlers", self.worker.worker_id, grace_secs)
         self.poller.join(until=lambda: deadline.is_grace_over() or self.slots.wait_drained(0))
         self._release_prefetched()
         try:

@@ -1,7 +1,7 @@
 """The worker's read-only HTTP endpoint, for orchestrators, Prometheus and `telha top`.
 
     GET /healthz   200 while the worker is healthy, 503 if it needs a restart
-    GET /readyz    200 while it accepts jobs, 503 during shutdown or a storage failure
+    GET /readyz    200 while it accepts jobs, 503 during shutdown, a storage failure or a stalled log
     GET /metrics   Prometheus text format; requires the `metrics` extra
     GET /status    JSON: lanes, kinds and running jobs
 

@@ -14,11 +14,12 @@ from telha_queue.worker.execution.outcome import Failed, Requeued, free_locals
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.leasing.stop_reports import report_stop
 from telha_queue.worker.monitoring.failure_log import FailureLog
+from telha_queue.worker.monitoring.log_stalls import TimedLogger, timed_log_call
 from telha_queue.worker.monitoring.status import WorkerView
 from telha_queue.worker.monitoring.telemetry import Telemetry
 from telha_queue.worker.policy import warn_of_ignored_attempts
 
-log = logging.getLogger("telha_queue.worker")
+log = TimedLogger(logging.getLogger("telha_queue.worker"))
 
 
 class OutcomeReporter:
@@ -28,7 +29,7 @@ class OutcomeReporter:
         self._worker = worker
         self._telemetry = telemetry
         self._poll_soon = poll_soon
-        self._warnings = WarnOnce(log)
+        self._warnings = WarnOnce(log.logger)
         self.failures = FailureLog()
         self.on_outcome: Callable[[JobRecord, str], None] | None = None
         """Receives the stored record of every written outcome, and a timed-out handler's stack. It must not block."""
@@ -39,7 +40,7 @@ class OutcomeReporter:
         if self.on_outcome is not None:
             for job in batch:
                 if isinstance(job.write_result, JobRecord):
-                    with suppress(Exception):  # a closed terminal must not stop the writer
+                    with suppress(Exception), timed_log_call():  # a closed terminal must not stop the writer
                         stack = format_list(self._telemetry.of(job).stack)
                         self.on_outcome(job.write_result, "".join(stack))
         for job in self._worker.counters.add(batch):
@@ -67,10 +68,13 @@ class OutcomeReporter:
 
     def _report_failure(self, job: RunningJob, stored: JobRecord, failed: Failed) -> None:
         try:
-            with self._telemetry.failing(job, failed, is_dead=stored.state is JobState.DEAD) as failure:
+            is_dead = stored.state is JobState.DEAD
+            with self._telemetry.failing(job, failed, is_dead=is_dead) as failure, timed_log_call():
                 self.failures.add(job.record, stored, *failure)
             if failed.retryable:
-                warn_of_ignored_attempts(self._warnings, job.task, stored, job.queue.config)
+                config = job.queue.config
+                with timed_log_call():
+                    warn_of_ignored_attempts(self._warnings, job.task, stored, config)
         except Exception:  # a report must not stop the writer
             log.exception("job %s (%s): could not report its failure", job.job_id, job.kind)
 

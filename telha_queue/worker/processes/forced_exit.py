@@ -66,7 +66,7 @@ class ExitPlan(NamedTuple):
             _kill_children_at_exit()
             atexit._run_exitfuncs()
             flush_output()
-            _save_files()
+            save_files()
         finally:
             os._exit(self.code)
 
@@ -97,7 +97,7 @@ def _has_running_threads() -> bool:
     return threading.active_count() > 1
 
 
-def _save_files() -> None:
+def save_files() -> None:
     """Write out the open regular files, which may hold the output of completed jobs. A pipe or socket could block.
 
     Only those that need it are closed, because the remaining threads may still use the others.

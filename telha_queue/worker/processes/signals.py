@@ -29,17 +29,23 @@ _forking = threading.local()
 class ShutdownSignals:
     """A context manager that records SIGTERM, SIGINT and, unless the program handles or ignores it, SIGHUP.
 
-    It becomes readable on any handled signal. `on_repeat` runs in the handler of a further SIGTERM or SIGINT, so it
-    must not take a lock: the interrupted main thread may be holding it. Outside the main thread, where Python
-    allows no signal handlers, it records nothing.
+    It becomes readable on any handled signal. `on_first` runs in the handler of the first one, and `on_repeat` in that
+    of a further SIGTERM or SIGINT. They must not take a lock, because the interrupted main thread may be holding it.
+    Outside the main thread, where Python allows no signal handlers, it records nothing.
 
     A forked child gets the previous handlers back, as `restore_in_fork` describes.
     """
 
-    def __init__(self, on_repeat: Callable[[], None] = lambda: None, stop_notice: StopNotice | None = None) -> None:
+    def __init__(
+        self,
+        on_repeat: Callable[[], None] = lambda: None,
+        stop_notice: StopNotice | None = None,
+        on_first: Callable[[], None] = lambda: None,
+    ) -> None:
         self.is_received = False
         self.is_repeated = False
         self.stop_notice = stop_notice or StopNotice()
+        self._on_first = on_first
         self._on_repeat = on_repeat
 
     def __enter__(self) -> Self:
@@ -82,7 +88,9 @@ class ShutdownSignals:
     def _on_signal(self, number: int, frame: FrameType | None) -> None:
         was_received, self.is_received = self.is_received, True
         self.stop_notice.announce()
-        if was_received and number != HANGUP_SIGNAL:  # a closing terminal can send SIGHUP twice
+        if not was_received:
+            self._on_first()
+        elif number != HANGUP_SIGNAL:  # a closing terminal can send SIGHUP twice
             self.is_repeated = True
             self._on_repeat()
 

@@ -14,7 +14,7 @@ import signal
 import socket
 import subprocess
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
 from typing import Any
@@ -72,9 +72,14 @@ class Supervisor:
 
     The first process loads the application alone, so that an error is reported once. Meanwhile, the other CPUs start
     the interpreters of further processes.
+
+    `on_stop` receives the grace period whenever the processes must stop. It may be called in a signal handler.
     """
 
-    def __init__(self, command: Sequence[str], count: int) -> None:
+    def __init__(
+        self, command: Sequence[str], count: int, on_stop: Callable[[float], None] = lambda grace_secs: None
+    ) -> None:
+        self._on_stop = on_stop
         self._command = command
         self._count = count
         self._children: list[_Child] = []
@@ -95,7 +100,7 @@ class Supervisor:
 
         Raises ConfigError if the health endpoint cannot listen, and OSError if the first process cannot be created.
         """
-        with ShutdownSignals() as signals, ExitStack() as cleanup:
+        with ShutdownSignals(lambda: self._on_stop(0), on_first=self._request_stop) as signals, ExitStack() as cleanup:
             old_handler = signal.signal(signal.SIGCHLD, lambda number, frame: None)  # only to wake the selector
             cleanup.callback(signal.signal, signal.SIGCHLD, old_handler)
             cleanup.callback(self._close)
@@ -127,9 +132,9 @@ class Supervisor:
         now = time.monotonic()
         for child in self._children:
             if child.kill_at <= now:
-                log.error("process %d (pid %d) did not stop in time; killing it", child.number, child.process.pid)
-                child.process.kill()
+                child.process.kill()  # first, because the log may have stalled
                 child.kill_at = math.inf
+                log.error("process %d (pid %d) did not stop in time; killing it", child.number, child.process.pid)
         for number in [number for number, at in self._start_at.items() if at <= now]:
             del self._start_at[number]
             try:
@@ -260,12 +265,18 @@ class Supervisor:
             return
         self._status.is_stopping = True
         self._start_at.clear()
+        self._request_stop()
         for child in self._children:
             child.kill_at = min(child.kill_at, time.monotonic() + child.grace_secs + KILL_AFTER_SECS)
-            with suppress(OSError):
-                child.sock.shutdown(socket.SHUT_WR)
             if child.started_at is None:
                 child.process.terminate()
+
+    def _request_stop(self) -> None:
+        """Ask the processes to stop. The signal handler does so too, because the loop may be blocked in a log call."""
+        self._on_stop(max((child.grace_secs for child in self._children), default=0))
+        for child in self._children:
+            with suppress(OSError):
+                child.sock.shutdown(socket.SHUT_WR)
 
     def _hurry(self) -> None:
         if self._is_hurried:
