@@ -65,6 +65,7 @@ def main() -> None:
         install = [arguments.python, "-m", "pip", "--python", str(python), "install", "--no-compile"]
         run(directory, arguments.python, "-m", "venv", "--without-pip", "venv")
         run(directory, *install, "--no-index", "--no-deps", arguments.wheel)
+        run(directory, python, ROOT / "tests/checks/stdlib_names.py")
         check_exchange(directory, python)
         run(directory, *install, arguments.wheel)
         check_examples(directory / "eager", python)
