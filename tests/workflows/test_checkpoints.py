@@ -1,10 +1,12 @@
 """A durable checkpoint belongs to the step that saves it."""
 
+import asyncio
 import logging
 from contextlib import suppress
 
 import pytest
 
+from telha_queue import App, current_job
 from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.transaction import checkpoint_hooks
 from telha_queue.worker import Permanent, Released
@@ -108,3 +110,106 @@ def test_step_that_replaces_a_failed_one_does_not_find_its_checkpoint(queue):
     run.retry()
     run.result()
     assert load == [None, None]
+
+
+def run_unordered(function):
+    """Run a workflow whose branches are all matched by name and arguments, with its automatic retries."""
+    app = App("unused")
+    workflow = app.workflow("branches", unordered_branches=True)(function)
+    with app.testing():
+        workflow.enqueue().result(3600)
+
+
+@pytest.mark.parametrize("save", [save_directly, save_in_a_full_transaction])
+@pytest.mark.parametrize("error", [ConnectionError, ValueError, Released])
+def test_lone_step_of_a_branch_finds_its_checkpoint_and_an_equal_later_one_does_not(save, error):
+    load = Loader(None, error(), save=save)
+
+    async def function(flow):
+        async def branch():
+            for _ in range(3):
+                await flow.step("load", load, flow.job)
+
+        await asyncio.gather(branch())
+
+    run_unordered(function)
+    assert load == [None, None, b"saved", None]
+
+
+@pytest.mark.parametrize("error", [ConnectionError, ValueError])
+@pytest.mark.parametrize("is_reversed", [False, True])
+def test_checkpoint_follows_its_step_when_siblings_take_turns(error, is_reversed):
+    loaders, order = {"a": Loader(error()), "b": Loader(save=id)}, ["a", "b"]
+
+    async def function(flow):
+        lock = asyncio.Lock()
+
+        async def branch(name):
+            async with lock:
+                await flow.step("load", lambda name: loaders[name](current_job()), name)
+
+        branches = [*map(branch, order)]
+        if is_reversed:
+            order.reverse()
+        for error in filter(None, await asyncio.gather(*branches, return_exceptions=True)):
+            raise error
+
+    run_unordered(function)
+    assert loaders == {"a": [None, b"saved"], "b": [None]}
+
+
+def test_checkpoint_of_a_stored_overlapping_step_stays_hidden_in_later_attempts():
+    load, outage = Loader(ConnectionError()), Loader(ConnectionError(), save=id)
+
+    async def function(flow):
+        async def branch():
+            await flow.step("load", load, flow.job)
+            await flow.step("outage", outage, flow.job)
+            await flow.step("load", load, flow.job)
+
+        await asyncio.gather(branch())
+
+    run_unordered(function)
+    assert (load, outage) == ([None, b"saved", None], [None, None])
+
+
+@pytest.mark.parametrize("order", ["ab", "ba"])
+def test_sibling_that_runs_beside_the_owner_does_not_find_its_checkpoint(order):
+    load, seen = Loader(ConnectionError()), []
+
+    async def function(flow):
+        both = asyncio.Barrier(2)
+
+        async def work(name):
+            if not load:
+                load(flow.job)
+            await both.wait()
+            seen.append(flow.job.durable_continuation)
+            await both.wait()
+
+        await asyncio.gather(*(flow.step("work", work, name) for name in (order if load else "a")))
+
+    run_unordered(function)
+    assert seen == [None, None]
+
+
+@pytest.mark.matrix
+def test_tool_of_an_agent_finds_its_checkpoint():
+    pydantic_ai = pytest.importorskip("pydantic_ai")
+    from telha_queue.contrib.pydantic_ai import TelhaDurability
+
+    app, load = App("unused"), Loader(ConnectionError())
+
+    def copy() -> None:
+        load(current_job())
+
+    agent = pydantic_ai.Agent("test", name="copier", tools=[copy], capabilities=[TelhaDurability()])
+
+    @app.workflow
+    async def export(flow):
+        for _ in range(2):
+            await agent.run("Copy the pages")
+
+    with app.testing():
+        export.enqueue().result(3600)
+    assert load == [None, b"saved", None]
