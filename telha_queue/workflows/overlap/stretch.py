@@ -37,9 +37,13 @@ class Stretch:
         self.callers = Callers()
         self.has_error = False
         """Whether a step or a branch has raised, or a step will when it is replayed. That may cut others short."""
-        self.has_failed_branch = False
-        """Whether a branch has ended with an exception, after which a `TaskGroup` cancels the others."""
+        self.has_failed_task = False
+        """Whether a task or the block of a `TaskGroup` has raised, after which a group cancels its other tasks."""
         self.has_cancellation = False
+
+    def on_failed_task(self) -> None:
+        """Set `has_failed_task`, which implies `has_error`."""
+        self.has_failed_task = self.has_error = True
 
 
 class FirstRound:

@@ -1,0 +1,169 @@
+"""A task group that fails between steps lets the running steps end, and a timeout does not."""
+
+import asyncio
+from contextlib import suppress
+from contextvars import ContextVar
+
+import anyio
+import pytest
+
+from telha_queue import JobState
+from telha_queue.testing import run_due
+from telha_queue.worker import JSON, task
+from telha_queue.workflows import run_workflow_async
+from tests.workflows.harness import ACME, Calls, Run
+
+
+class Order:
+    """One run, in which `refund` is still running when `fail` raises."""
+
+    def __init__(self, flow, calls):
+        self.flow, self.calls = flow, calls
+        self._has_begun, self._has_failed = asyncio.Event(), asyncio.Event()
+        if "refund" in calls:
+            self._has_begun.set()
+
+    async def _refund(self):
+        self._has_begun.set()
+        await self._has_failed.wait()
+        for _ in range(20):
+            await asyncio.sleep(0)  # sleep: lets the cancellation pass through nested groups
+        self.calls("refund")
+
+    async def refund(self):
+        await self.flow.step("refund", self._refund)
+        await self.flow.step("confirm", self.calls, "confirm")
+
+    async def fail(self):
+        await self._has_begun.wait()
+        await asyncio.sleep(0)  # sleep: in a replay, lets the other branch go on first
+        self._has_failed.set()
+        raise LookupError
+
+    async def fail_after_a_late_step(self):
+        await self._has_begun.wait()
+        await self.flow.step("search", int)
+        await self.fail()
+
+    async def fail_after_gather(self):
+        await asyncio.gather(self.flow.step("search", int, 1), self.flow.step("search", int, 2))
+        await self.fail()
+
+
+async def two_tasks(refund, fail):
+    async with asyncio.TaskGroup() as group:
+        group.create_task(refund())
+        group.create_task(fail())
+
+
+async def step_in_the_block(refund, fail):
+    async with asyncio.TaskGroup() as group:
+        group.create_task(fail())
+        await refund()
+
+
+async def failing_block(refund, fail):
+    async with asyncio.TaskGroup() as group:
+        group.create_task(refund())
+        await fail()
+
+
+async def nested_groups(refund, fail):
+    await two_tasks(lambda: two_tasks(refund, asyncio.Event().wait), fail)
+
+
+async def anyio_group(refund, fail):
+    async with anyio.create_task_group() as group:
+        group.start_soon(refund)
+        group.start_soon(fail)
+
+
+def resolving(calls, group, failure):
+    async def flow_function(flow):
+        order = Order(flow, calls)
+        try:
+            await group(order.refund, getattr(order, failure))
+        except* LookupError:
+            await flow.step("escalate", calls, "escalate")
+        await flow.sleep("pause", 1)
+
+    return flow_function
+
+
+@pytest.mark.parametrize("group", [two_tasks, step_in_the_block, failing_block, nested_groups])
+@pytest.mark.parametrize("failure", ["fail", "fail_after_a_late_step", "fail_after_gather"])
+def test_running_step_is_stored_and_the_workflow_resumes(queue, clock, group, failure):
+    run = Run(queue, resolving(calls := Calls(), group, failure), max_attempts=1)
+    assert run.run().state is JobState.PENDING, run.record.last_error
+    clock.advance(1)
+    run.result()
+    assert calls == ["refund", "escalate"]
+
+
+def test_running_step_is_stored_in_an_anyio_group(queue):
+    run = Run(queue, resolving(calls := Calls(), anyio_group, "fail"), max_attempts=1)
+    assert (run.run().state, calls) == (JobState.PENDING, ["refund", "escalate"])
+
+
+def test_running_step_is_stored_under_the_task_factory_of_the_application(queue):
+    flow_function = resolving(calls := Calls(), two_tasks, "fail")
+
+    async def handler(job):
+        loop = asyncio.get_running_loop()
+        loop.set_task_factory(lambda loop, coroutine, **options: asyncio.Task(coroutine, loop=loop, **options))
+        await run_workflow_async(job, flow_function, {})
+
+    Run(queue, flow_function)
+    run_due(queue, [task("flow", codec=JSON)(handler)], scope=ACME)
+    assert calls == ["refund", "escalate"]
+
+
+def test_retry_after_an_uncaught_failure_does_not_repeat_the_running_step(queue, clock):
+    calls = Calls()
+
+    async def flow_function(flow):
+        order = Order(flow, calls)
+        await (two_tasks(order.refund, order.fail) if flow.job.record.lease_generation == 1 else order.refund())
+
+    (run := Run(queue, flow_function)).run()
+    assert [step.name for step in run.steps] == ["refund"]
+    clock.advance(3600)
+    run.result()
+    assert calls == ["refund", "confirm"]
+
+
+@pytest.mark.parametrize("is_in_group", [False, True])
+def test_timeout_cancels_a_step_although_an_earlier_task_has_failed(queue, is_in_group):
+    async def fail():
+        raise LookupError
+
+    async def flow_function(flow):
+        async def hang():
+            deadline.reschedule(0)
+            await asyncio.Event().wait()
+
+        try:
+            await asyncio.create_task(fail())
+        except LookupError:
+            with suppress(TimeoutError):
+                async with asyncio.timeout(None) as deadline, asyncio.TaskGroup() as group:
+                    await (group if is_in_group else asyncio).create_task(flow.step("hang", hang))
+        await flow.step("next", int)
+
+    assert "put timeouts inside a step" in Run(queue, flow_function).run().last_error
+
+
+def test_lone_step_shares_the_context_variables_of_its_branch(queue):
+    user = ContextVar("user", default="nobody")
+
+    async def log_in():
+        user.set("ada")
+
+    async def branch(flow):
+        await flow.step("log in", log_in)
+        return user.get()
+
+    async def flow_function(flow):
+        return await asyncio.create_task(branch(flow))
+
+    assert Run(queue, flow_function).result() == "ada"
