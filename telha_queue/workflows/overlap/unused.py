@@ -21,7 +21,8 @@ class UnusedSteps:
     """Steps by identity, and equal ones in stored order.
 
     When a stretch ends, its remaining steps stay available to the tasks that began before then. A replay can reach
-    that point before a background task has made its calls.
+    that point before a background task has made its calls. Those that are *kept* also stay available to the workflow's
+    own task, which may have made its calls in the order in which branches ended.
     """
 
     def __init__(self) -> None:
@@ -29,6 +30,8 @@ class UnusedSteps:
         """The steps up to this number belong to stretches that have ended."""
         self.open_step: Step | None = None
         """The step that was waiting when the last run ended, until a call takes it."""
+        self.kept: dict[int, Step] = {}
+        """By the id of the object, like `_current`."""
         self._by_identity: dict[Identity, deque[Step]] = {}
         self._current: dict[int, Step] = {}
 
@@ -63,14 +66,24 @@ class UnusedSteps:
                 return step
         return None
 
+    def take_kept(self, identity: Identity) -> Step | None:
+        """Remove and return the first kept step with this identity, if any."""
+        step = next((each for each in self._by_identity.get(identity, ()) if id(each) in self.kept), None)
+        if step is not None:
+            self.remove(step)
+        return step
+
     def remove(self, step: Step) -> None:
         """Remove a step that is present."""
         self._by_identity[identity_of(step)].remove(step)
         self._current.pop(id(step), None)
+        self.kept.pop(id(step), None)
         if step is self.open_step:
             self.open_step = None
 
-    def end_stretch(self, last_number: int) -> list[Step]:
+    def end_stretch(self, last_number: int, *, keeps: bool) -> list[Step]:
         """Return the steps that the stretch has left."""
+        if keeps:
+            self.kept |= self._current
         left, self._current, self.after = [*self], {}, last_number
         return left

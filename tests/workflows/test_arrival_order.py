@@ -1,0 +1,177 @@
+"""A workflow's own task calls steps in the order in which its branches end, which differs in a replay."""
+
+import asyncio
+from collections import Counter
+from itertools import count
+from random import Random
+
+import pytest
+
+from telha_queue import JobState
+from tests.seed import SEED
+from tests.selection import scaled
+from tests.workflows.harness import Calls, Run
+
+
+def collecting(calls, body, orders, *, together=1):
+    """Return a workflow that passes each item to `body` as it arrives. Each run takes the next of `orders`.
+
+    The branches of the last `together` items end at once, so the steps of those items do not overlap.
+    """
+
+    async def flow_function(flow):
+        order = orders.pop(0) if len(orders) > 1 else orders[0]
+        turns = {item: asyncio.Event() for item in order}
+        is_first_run = flow.job.record.lease_generation == 1
+
+        async def work(name):
+            try:
+                return calls(name)
+            except Exception:
+                for turn in turns.values():  # an error is raised only once no step is running
+                    turn.set()
+                raise
+
+        async def fetch(item):
+            await turns[item].wait()
+            return await work(item) if item == "bad" else item
+
+        tasks = {item: asyncio.create_task(flow.step("fetch", fetch, item)) for item in order}
+        values = {}
+        for index, item in enumerate(order):
+            arrived = order[index : index + 1] if is_first_run and index < len(order) - together else order[index:]
+            for each in arrived:
+                turns[each].set()
+            await asyncio.wait([tasks[each] for each in (arrived if is_first_run else [item])])
+            if tasks[item].exception() is None:
+                values[item] = await body(flow, work, item)
+        await flow.step("notify", calls, "notify")
+        await flow.sleep("pause", 1)
+        return values
+
+    return flow_function
+
+
+async def save(flow, work, item):
+    return await flow.step("save", work, item)
+
+
+async def save_by_name(flow, work, item):
+    return await flow.step(f"save {item}", work, item)
+
+
+async def save_and_index(flow, work, item):
+    saved = await save(flow, work, item)
+    await flow.step("index", work, f"index {saved}")
+    return saved
+
+
+def finish(run, clock):
+    for _ in range(6):
+        if run.run().state is JobState.PENDING:
+            clock.advance(3600)
+    return run.record
+
+
+def random_case(number, items):
+    random = Random(f"{SEED} {number}")
+    return random, [random.sample(items, len(items)) for _ in range(4)]
+
+
+@pytest.mark.parametrize("body", [save, save_by_name, save_and_index])
+@pytest.mark.parametrize("items", [[*"abcde"], [*"abcd", "bad"]], ids=["values", "an error"])
+def test_replay_in_any_order_returns_each_stored_value(queue, clock, body, items):
+    for number in range(scaled(10)):
+        random, orders = random_case(number, items)
+        if orders[0][0] == "bad":  # no step would overlap the branches, since they all end before the error is raised
+            orders[0].reverse()
+        for order in orders[1:]:  # a replay raises an error only after the earlier steps
+            order.sort(key="bad".__eq__)
+        calls = Calls(bad=[LookupError()], notify=[ConnectionError()])
+        finish(run := Run(queue, collecting(calls, body, [*orders], together=random.randint(1, 3))), clock)
+        assert run.result() == {item: item for item in items if item != "bad"}, orders
+        assert [name for name, times in Counter(calls).items() if times > 1] == ["notify"], orders
+
+
+@pytest.mark.parametrize("body", [save, save_by_name, save_and_index])
+def test_retry_within_the_loop_completes_or_stops_and_repeats_no_stored_step(queue, clock, body):
+    for number in range(scaled(15)):
+        random, orders = random_case(number, [*"abcde"])
+        calls = Calls(**{(failing := random.choice("abcde")): [ConnectionError()]})
+        run = Run(queue, collecting(calls, body, [*orders], together=random.randint(1, 4)), max_attempts=3)
+        if finish(run, clock).state is JobState.COMPLETED:
+            assert run.result() == {item: item for item in "abcde"}, orders
+        else:
+            assert "StepMismatch" in run.record.last_error, orders
+        assert {name for name, times in Counter(calls).items() if times > 1} <= {failing}, orders
+
+
+@pytest.mark.parametrize("body", [save, save_and_index])
+def test_new_item_may_arrive_before_the_stored_ones(queue, clock, body):
+    calls = Calls(e=[ConnectionError()])
+    finish(run := Run(queue, collecting(calls, body, [[*"abcde"], [*"edcba"], [*"cedab"]], together=3)), clock)
+    assert run.result() == {item: item for item in "abcde"}
+    assert [name for name, times in Counter(calls).items() if times > 1] == ["e"]
+
+
+def test_two_branches_that_have_ended_together_may_arrive_in_the_other_order(queue, clock):
+    finish(run := Run(queue, collecting(calls := Calls(), save, [[*"ab"], [*"ba"]], together=2)), clock)
+    assert (run.result(), calls) == ({"a": "a", "b": "b"}, ["a", "b", "notify"])
+
+
+def saving_as_completed(calls):
+    async def flow_function(flow):
+        has_saved = [asyncio.Event() for _ in range(4)]
+        has_saved[3].set()
+
+        async def fetch(item):
+            await has_saved[item + 1].wait()
+            return item
+
+        tasks = [asyncio.create_task(flow.step("fetch", fetch, item)) for item in range(3)]
+        for arrival in asyncio.as_completed(tasks):
+            has_saved[await flow.step("save", calls, await arrival)].set()
+        await flow.sleep("pause", 1)
+
+    return flow_function
+
+
+def test_as_completed_saves_each_item_once(queue, clock):
+    record = finish(Run(queue, saving_as_completed(calls := Calls())), clock)
+    assert (record.state, record.attempts, calls) == (JobState.COMPLETED, 0, [2, 1, 0])
+
+
+def test_changed_input_after_a_background_task_still_takes_its_stored_step(queue, clock):
+    calls, times = Calls(), count()
+
+    async def flow_function(flow):
+        upload = asyncio.create_task(flow.step("upload", calls, "upload"))
+        await flow.step("log", calls, "begun")
+        await upload
+        logged = await flow.step("log", calls, next(times))
+        await flow.sleep("pause", 1)
+        return logged
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), len(calls)) == (0, 3)
+
+
+def test_new_call_does_not_take_the_equal_step_of_a_task_that_has_yet_to_start(queue, clock):
+    times, errors = count(), [ConnectionError()]
+
+    def read():
+        if (now := next(times)) and errors:
+            raise errors.pop()
+        return now
+
+    async def flow_function(flow):
+        before = asyncio.create_task(flow.step("read", read))
+        for number in range(3):
+            await flow.step("work", int, number)
+            if flow.job.record.lease_generation == 1:
+                await before
+        after = await flow.step("read", read)
+        return await before, after
+
+    finish(run := Run(queue, flow_function), clock)
+    assert run.result() == [0, 2]
