@@ -7,20 +7,20 @@ from typing import Any
 from pygments.lexers import TextLexer
 from sphinx.application import Sphinx
 
+INDEX = "docs/index"
+
 
 def add_navigation(app: Sphinx, page: str, source: list[str]) -> None:
-    """Turn each table of pages in the README into a sidebar section. Sphinx reports a page in docs/ that none lists."""
+    """Give the home page a sidebar section for each section of the index. Sphinx reports a page that none lists."""
     if page != app.config.root_doc:
         return
-    sections = {}
-    for caption, rows in re.findall(r"^\| ([^|]+) \|.*\n\|-.*\n((?:\|.*\n)+)", source[0], re.MULTILINE):
-        if links := re.findall(r"^\| \[(.+?)\]\((\S+)\.md\) \|", rows, re.MULTILINE):
-            sections[caption] = [f"{title} <{path}>" for title, path in links]
+    sections = {"Overview": [INDEX]}
+    for section in app.env.doc2path(INDEX).read_text().split("\n## ")[1:]:
+        caption, _, rows = section.partition("\n")
+        links = re.findall(r"^\| \[(.+?)\]\((\S+)\.md\) \|", rows, re.MULTILINE)
+        sections[caption] = [f"{title} <docs/{path}>" for title, path in links]
     sections["Python API"] = ["docs/api/queue", "docs/api/*"]
-    listed = str(sections)
-    sections["repository"] = sorted(
-        name for name in app.env.found_docs - {page} if not name.startswith("docs/") and f"<{name}>" not in listed
-    )
+    sections["Repository"] = sorted(name for name in app.env.found_docs - {page} if not name.startswith("docs/"))
     for caption, entries in sections.items():
         source[0] += "\n".join(["\n```{toctree}", ":hidden:", ":glob:", f":caption: {caption}", "", *entries, "```\n"])
 

@@ -101,9 +101,9 @@ def test_install_commands_use_a_clone() -> None:
     assert [(path, target) for path, target in sorted(installs) if not allowed.fullmatch(target)] == []
 
 
-def test_readme_lists_every_page() -> None:
-    links = re.findall(r"^\| \[.+\]\((docs/.+\.md)\) \|", page("README.md"), re.MULTILINE)
-    assert sorted(ROOT / link for link in links) == sorted((ROOT / "docs").rglob("*.md"))
+def test_index_lists_every_page() -> None:
+    links = re.findall(r"^\| \[.+\]\((.+\.md)\) \|", page("docs/index.md"), re.MULTILINE)
+    assert sorted(ROOT / "docs" / link for link in [*links, "index.md"]) == sorted((ROOT / "docs").rglob("*.md"))
 
 
 @pytest.mark.parametrize(
