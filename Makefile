@@ -69,12 +69,6 @@ demo: compile .venv/.cli ## Ingest a folder of real files: make demo [DOCS=folde
 	@$(SYSTEM) $(TELHA_ROCKSDB) chromium-headless-shell || true
 	@touch $@
 
-# A test that the guarantees cite runs this release. It is skipped if the checkout lacks the commit.
-.venv/.released: .venv/.installed
-	@echo "telha-queue: compiling an earlier release for the compatibility tests" >&2
-	@$(PY) -c 'from tests.compat.released_code import build_release; build_release("99142fb")' 2>/dev/null || true
-	@touch $@
-
 # On macOS, the default temporary directory leaves too little of a socket's path, and only 256 files may be open.
 TEST_SETUP := $(if $(filter Darwin,$(shell uname -s)),export TMPDIR=/private/tmp; ulimit -Sn 4096;)
 
@@ -85,7 +79,7 @@ TEST_BUDGET_SECS := 240
 PARALLEL := --numprocesses=3 --dist=worksteal
 
 # With ARGS, every matching test runs, in one process, which starts faster and gives more detailed output.
-test: build .venv/.browser $(if $(ARGS),,.venv/.released) ## Run the quick test suite: make test [ARGS="tests/unit -k keys"]
+test: build .venv/.browser ## Run the quick test suite: make test [ARGS="tests/unit -k keys"]
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql || true # without it, the PostgreSQL tests are skipped
 	@$(SYSTEM) $(TELHA_ROCKSDB) promtool || true # likewise for the tests of the alert rules
 	@$(TEST_SETUP) $(PY) -m pytest $(or $(ARGS),--quick $(PARALLEL)); status=$$?; \

@@ -86,6 +86,8 @@ ESSENTIAL = (
     "tests/worker/test_process_pool.py::test_process_task_runs_in_child_with_job_operations[rocks]",
 )
 """The files, tests and cases that are never omitted for their cost. Shares and markers still apply."""
+FULL_SUITE_ONLY = ("tests/torture/", "tests/client/test_released_peers.py")
+"""A guarantee's citation does not select these tests, which run for long or compile an earlier release."""
 QUICK_DIVISOR = 5
 SEED = 1
 """Fixed, so that the quick suite is the same on every run."""
@@ -164,7 +166,7 @@ def _is_essential(item: pytest.Item) -> bool:
 
 def _cited_tests() -> set[str]:
     references = TEST_REFERENCE.findall(page("docs/reference/guarantees.md"))
-    return {f"{path}::{name}" for path, name in references if not path.startswith("tests/torture/")}
+    return {f"{path}::{name}" for path, name in references if not path.startswith(FULL_SUITE_ONLY)}
 
 
 def _digest(name: str) -> int:

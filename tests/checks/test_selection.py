@@ -9,6 +9,7 @@ import pytest
 
 from tests import costs, parts, selection
 from tests.checks.pages import ROOT, page
+from tests.compat.released_code import build_release
 
 
 class Case:
@@ -34,7 +35,15 @@ def test_quick_share_does_not_depend_on_position():
 def test_quick_suite_has_one_case_of_each_cited_test():
     cited = {"::".join(each) for each in selection.TEST_REFERENCE.findall(page("docs/reference/guarantees.md"))}
     chosen = selection.quick_tests(Case(f"{name}[{case}]", is_marked=True) for name in cited for case in "ab")
-    assert sorted(each.nodeid[:-3] for each in chosen) == sorted(name for name in cited if "/torture/" not in name)
+    omitted = cited - {each.nodeid[:-3] for each in chosen}
+    assert len(chosen) == len(cited) - len(omitted)
+    assert omitted == {name for name in cited if "/torture/" in name or f"make test ARGS={name}\n" in page(".ci/run")}
+
+
+def test_quick_suite_compiles_no_release(monkeypatch):
+    monkeypatch.setattr(selection, "is_quick", True)
+    with pytest.raises(pytest.skip.Exception, match="without --quick"):
+        build_release("0000000")
 
 
 def affordable(prefix, costs_ms, engines=()):

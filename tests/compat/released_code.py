@@ -10,6 +10,8 @@ from pathlib import Path
 
 import pytest
 
+from tests import selection
+
 ROOT = Path(__file__).parents[2]
 _BUILD = """
 import setup, setuptools
@@ -23,6 +25,8 @@ setuptools.setup(
 
 def build_release(commit):
     """Return the directory from which that release can be imported. Skips the test if the commit is absent."""
+    if selection.is_quick:
+        pytest.skip("the quick suite compiles no earlier release; run this test without --quick")
     target = ROOT / "build" / "released" / f"{commit}-full-{sys.implementation.cache_tag}{sys.abiflags}"
     if not target.exists():
         target.parent.mkdir(parents=True, exist_ok=True)
