@@ -1,6 +1,10 @@
 """A cached digest equals the one that would be computed, and both equal that of release 0.5.0."""
 
+import gc
+import sys
+import tracemalloc
 from collections import OrderedDict, defaultdict, namedtuple
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -14,8 +18,10 @@ from uuid import UUID
 import pytest
 from pydantic import BaseModel
 
+from telha_queue._internal._arguments import TextCache, samples
 from telha_queue.workflows import inputs
-from telha_queue.workflows.inputs import call_digest
+from telha_queue.workflows.inputs import Sample, bounded, call_digest, join_digest, value_digest
+from telha_queue.workflows.values import fields_of
 from tests.seed import SEED
 from tests.selection import scaled
 
@@ -104,6 +110,7 @@ def calls(random, count):
 @pytest.fixture(autouse=True)
 def computed(monkeypatch):
     monkeypatch.setattr(inputs, "_digests", {})
+    monkeypatch.setattr(inputs, "_member_texts", TextCache(inputs.MAX_CACHED_TEXT_BYTES))
     monkeypatch.setattr(inputs, "_digest_arguments", compute := Mock(wraps=inputs._digest_arguments))
     return compute
 
@@ -144,3 +151,130 @@ def test_cache_is_bounded(monkeypatch):
     for number in range(25):
         call_digest(print, (number,), {})
         assert 0 < len(inputs._digests) <= 10
+
+
+def uncached(argument):
+    """Return what `bounded` does for an argument that is not a list."""
+    if (both := samples(argument, fields_of)) is None:
+        return argument
+    return Sample(join_digest(value_digest(both[0]), value_digest(both[1]) if both[1] else ""))
+
+
+class Shifted(list):
+    """Its state changes what an index returns, but not what iteration does."""
+
+    shift = 0
+
+    def __getitem__(self, index):
+        return super().__getitem__((index + self.shift) % len(self))
+
+
+class Redacted(str):
+    """Its state changes its excerpts, but not its characters."""
+
+    shift = 0
+
+    def __getitem__(self, index):
+        return super().__getitem__(index)[self.shift :]
+
+
+def message(random, mutable):
+    content = random.choice(
+        [
+            lambda: scalar(random),
+            lambda: f"{random.randrange(9):{random.choice([1, 64, 65, 2000])}}",
+            lambda: value(random, mutable, depth=random.choice([1, 1, 2])),
+            lambda: mutable.append(random.choice([Shifted([1, 2, 3]), Redacted("ab" * 1000)])) or mutable[-1],
+        ]
+    )()
+    wrap = random.choice([dict, dict, OrderedDict, Message, lambda **fields: Part(fields), lambda **_: [content]])
+    mutable.append(made := wrap(role=random.choice(["user", "tool"]), content=content))
+    return random.choice([made, made, made, (made, 1), content])
+
+
+def conversations(random, count):
+    """Yield lists that grow, and whose members change in place. Their lengths are around the limits of a sample."""
+    for _ in range(count):
+        mutable = [None]
+        pool = [message(random, mutable) for _ in range(random.choice([1, 3, 12]))]
+        messages = random.choices(pool, k=random.choice([1, 2, 30, 62, 200, 330, 998]))
+        for _ in range(6):
+            yield messages
+            messages.append(random.choice([*pool, message(random, mutable)]))
+            if isinstance(target := random.choice(mutable), (Shifted, Redacted)):
+                target.shift += 1
+            else:
+                change(random, target)
+
+
+@pytest.mark.parametrize("max_bytes", [inputs.MAX_CACHED_TEXT_BYTES, 40_000])
+def test_cached_texts_give_the_digest_of_the_uncached_sample(monkeypatch, max_bytes):
+    monkeypatch.setattr(inputs, "_member_texts", cache := TextCache(max_bytes))
+    for messages in conversations(Random(SEED), scaled(100)):
+        assert inputs._bounded_list(messages) == uncached(messages)
+    assert 0 < cache.size_bytes <= max_bytes
+
+
+@pytest.mark.parametrize("count", [100, 1000])
+@pytest.mark.parametrize("message", [dict, Message, lambda **fields: Part(fields)], ids=["dict", "model", "dataclass"])
+def test_only_new_members_are_encoded(monkeypatch, message, count):
+    messages = [message(role="user", content=f"{n:2000}") for n in range(count)]
+    bounded(messages)
+    monkeypatch.setattr(inputs, "_text", encode := Mock(wraps=inputs._text))
+    messages[-1] = message(role="user", content="new" * 700)
+    bounded(messages)
+    assert encode.call_count == 2  # its excerpts and its checksums
+
+
+def test_member_that_changes_and_changes_back_does_not_spoil_the_cache(monkeypatch):
+    messages, text_of = [{"content": ["a"]}, "x" * 70_000], inputs._text
+
+    def encode_during_a_change(sample):
+        messages[0]["content"][0] = "b"
+        try:
+            return text_of(sample)
+        finally:
+            messages[0]["content"][0] = "a"
+
+    with monkeypatch.context() as patch:
+        patch.setattr(inputs, "_text", encode_during_a_change)
+        bounded(messages)
+    assert bounded(messages) == uncached(messages)
+
+
+def test_threads_share_the_cache_while_they_change_a_common_list(monkeypatch):
+    monkeypatch.setattr(inputs, "_member_texts", cache := TextCache(100_000))
+    states = [{"role": role, "content": content * 9000} for role in "ab" for content in "xy"]
+    common = [dict(states[0]) for _ in range(20)]
+
+    def digest(number):
+        random = Random(f"{SEED} {number}")
+        for messages in conversations(random, scaled(10)):
+            random.choice(common).update(random.choice(states))
+            bounded(common)
+            assert bounded(messages) == uncached(messages)
+
+    interval_secs = sys.getswitchinterval()
+    sys.setswitchinterval(1e-5)
+    try:
+        with ThreadPoolExecutor(4) as threads:
+            [*threads.map(digest, range(4))]
+    finally:
+        sys.setswitchinterval(interval_secs)
+    assert [bounded([state] * 20) for state in states] == [uncached([state] * 20) for state in states]
+    assert cache.size_bytes <= 100_000
+
+
+@pytest.mark.parametrize("characters", [1, 60])
+def test_memory_of_the_texts_is_bounded(monkeypatch, characters):
+    monkeypatch.setattr(inputs, "_member_texts", TextCache(100_000))
+    lists = [[[f"{turn} {n:{characters}}"] * 20 for n in range(64)] for turn in range(8)]
+    bounded(lists[0])
+    tracemalloc.start()
+    try:
+        for each in lists:
+            bounded(each)
+            gc.collect()  # empties the interpreter's free lists
+            assert tracemalloc.get_traced_memory()[0] <= 100_000
+    finally:
+        tracemalloc.stop()
