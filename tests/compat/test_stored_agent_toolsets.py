@@ -11,7 +11,9 @@ app = test_stored_workflows.app
 pytestmark = [pytest.mark.matrix, pytest.mark.timeout(600)]
 
 
-@pytest.mark.parametrize(("app", "has_late_steps"), [("format_1_agent_toolsets", False)], indirect=["app"])
+@pytest.mark.parametrize(
+    ("app", "has_late_steps"), [("format_1_agent_toolsets", False), ("format_1_agent_steps", True)], indirect=["app"]
+)
 def test_suspended_agents_finish(app, has_late_steps, tmp_path, caplog):
     pytest.importorskip("fastmcp")
     # Importing pydantic-ai would slow the quick suite by seconds.
