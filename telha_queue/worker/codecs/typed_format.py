@@ -44,6 +44,7 @@ from telha_queue.worker.codecs.typed_schemas import (
     without_checks,
 )
 from telha_queue.worker.codecs.typed_shapes import shape_of
+from telha_queue.worker.codecs.typed_summary import summary_of
 from telha_queue.worker.codecs.typed_warnings import TypedWarnings
 
 _CONFIG = ConfigDict(extra="forbid", ser_json_bytes="base64", val_json_bytes="base64", ser_json_inf_nan="strings")
@@ -141,6 +142,11 @@ class TypedFormat:
             plain_names=plain_names,
             warnings=warnings,
         )
+
+    @cached_property
+    def summary(self) -> str:
+        """The JSON that the annotation accepts, in one line. May be empty."""
+        return summary_of(self._schema)
 
     def _decoder_of(self, validate_json: Callable[..., Any]) -> Callable[..., Any]:
         if self._has_floats:

@@ -22,6 +22,7 @@ from telha_queue.worker.lifecycle.state import ControlledWorker
 from telha_queue.worker.monitoring.announcer import Announcer
 from telha_queue.worker.monitoring.failure_log import FailureLog
 from telha_queue.worker.monitoring.health import HealthServer
+from telha_queue.worker.monitoring.running_steps import StepWatcher
 from telha_queue.worker.postponed import PostponedJobs
 from telha_queue.worker.processes.stop_notice import StopNotice
 from telha_queue.worker.slots import Slots
@@ -48,6 +49,7 @@ class StopSequence:
     writer: OutcomeWriter
     failures: FailureLog
     cancellations: CancellationWatcher
+    step_watcher: StepWatcher
     announcer: Announcer
     keeper: LeaseKeeper
     reclaimer: Reclaimer
@@ -140,6 +142,7 @@ class StopSequence:
         self.stop_notice.release_soon()
         self.suspects.close()
         self.cancellations.stop()
+        self.step_watcher.stop()
         self.postponed.stop()
         self.announcer.stop()  # first, so that closing the resources cannot use up its time
         self.keeper._close_within(self.deadline.remaining_secs())
