@@ -40,7 +40,7 @@ class Hanging:
 
         async def hang_async(_number):
             while not self.may_end.is_set():
-                await asyncio.sleep(0.01)
+                await asyncio.sleep(0.01)  # sleep: twelve waiting threads would exhaust the executor
 
         @self.app.workflow(linger_secs=60, **options)
         def blocking(flow) -> None:
