@@ -1,8 +1,14 @@
-# Builds the distributions and runs tests on real machines. This workflow passes actionlint, but has never run.
+# Builds the distributions, runs tests on real machines and, on request, publishes to PyPI.
+# This workflow passes actionlint, but has never run.
 name: Platforms
 
 on:
   workflow_dispatch:
+    inputs:
+      publish:
+        description: Upload the distributions to PyPI, once every other job has passed
+        type: boolean
+        default: false
   push:
     tags: ["v*"]
 
@@ -109,3 +115,36 @@ jobs:
           "$PGBIN/initdb" --username=telha --auth=trust --encoding=UTF8 --no-locale "$RUNNER_TEMP/data"
           "$PGBIN/pg_ctl" start --pgdata="$RUNNER_TEMP/data" --log="$RUNNER_TEMP/log"
           python tests/platforms/smoke.py --server postgresql://telha@127.0.0.1/postgres
+
+  distributions:
+    needs: [sdist, wheels]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/download-artifact@v6
+        with:
+          path: dist
+          merge-multiple: true
+      - run: pipx run twine check --strict dist/*
+      - name: Require the tag of this version, because PyPI never accepts a file name twice
+        if: inputs.publish
+        run: |
+          if [ "$GITHUB_REF_TYPE" != tag ] || [ ! -f "dist/telha_queue-${GITHUB_REF_NAME#v}.tar.gz" ]; then
+            echo "::error::to publish, start the workflow on the tag of its version, not on $GITHUB_REF_NAME"
+            exit 1
+          fi
+
+  publish: # the only job that can obtain PyPI's token, so it runs none of the project's code
+    if: inputs.publish
+    needs: [distributions, tests, alpine, windows]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    environment: pypi
+    permissions:
+      id-token: write
+    steps:
+      - uses: actions/download-artifact@v6
+        with:
+          path: dist
+          merge-multiple: true
+      - uses: pypa/gh-action-pypi-publish@release/v1
