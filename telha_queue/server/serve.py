@@ -12,7 +12,7 @@ from contextlib import ExitStack, suppress
 from dataclasses import replace
 from importlib import import_module
 from queue import Empty, SimpleQueue
-from typing import Protocol, Self
+from typing import Protocol, Self, cast
 
 from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.extras import install_command
@@ -22,6 +22,8 @@ from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import is_dead_socket
 from telha_queue.engines.optional import has_database, owns_directory
 from telha_queue.errors import ConfigError, InvalidPath
+from telha_queue.facade.hint_board import HintBoard
+from telha_queue.facade.hints import hints_of
 from telha_queue.queue import Queue
 from telha_queue.server.address import Address, Exposure
 from telha_queue.server.session import SessionFactory
@@ -114,6 +116,7 @@ class Server:
                     role="server",
                     max_connections=self._settings.max_connections,
                     addresses=lambda: [listener.address for listener in self.listeners],
+                    hints=cast(HintBoard, hints_of(self._queue).channel),
                 )
                 service.open()
                 stack.callback(lambda: service.close(self._grace_secs()))

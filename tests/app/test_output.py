@@ -256,4 +256,5 @@ def test_checkpoints_in_an_application_transaction_survive_a_crash(postgres_url,
         emit(3)
 
     with app.queue, app.worker():
-        assert [*count.enqueue().output(timeout_secs=60)] == [Item(1, 1), Item(2, 2), Item(3, 3)]
+        (handle := count.enqueue()).result(60)  # a reader would make the writer store the first item at once
+        assert [*handle.output(timeout_secs=60)] == [Item(1, 1), Item(2, 2), Item(3, 3)]

@@ -63,6 +63,16 @@ def test_listener_can_bypass_a_pooler(postgres, pgbouncer, postgres_schema):
         assert_woken(queue, lambda: enqueue_and_close(url))
 
 
+def test_hints_and_requests_hide_no_sender_and_malformed_ones_are_ignored(postgres_url):
+    key = bytes(8)
+    assert notifications._sender_of(sorted(["f" * 16, f"~!{key.hex()}", f"~?{key.hex()}"])) == "f" * 16
+    with connect(postgres_url) as queue:
+        receiver = queue._engine.database.notifications
+        for words in [], ["other", "~", "~!x", "~?y"], ["other", f"~!{key.hex()}"]:
+            receiver._deliver(words)
+        assert (receiver.hints.wait(0, 0), receiver.hints.is_requested(key)) == ((1, [key]), False)
+
+
 def test_only_a_small_fleet_that_awaits_results_notifies_faster():
     pace, usual_secs = notifications.Pace(), notifications._NOTIFY_INTERVAL_SECS
     pace.note_received(["ready", "web"], 0)

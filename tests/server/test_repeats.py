@@ -178,6 +178,7 @@ def test_every_operation_that_takes_a_list_has_a_case(jobs, directory, http_clie
     undeclared = routes - declared - {name for name in METHODS if "token" in METHODS[name].parameters}
     without_lists = {"retry", "cancel", "reschedule", "load_payload", "load_result", "held_leases"}
     without_lists |= {"clients", "describe"}
+    without_lists |= {"request_hints", "hint_requests", "send_hint", "wait_hints"}  # they read no job
     without_lists |= {"failure", "recovered", "corrupt_rows", "now_us", "advance_clock", "advance_to_lead"}
     assert {OWNER_NAMES.get(name, name) for name in takes_list | undeclared - without_lists} == covered | {*OWNER_CASES}
 

@@ -107,6 +107,21 @@ def test_request_may_arrive_byte_by_byte(connect):
     assert channel.receive() == [os.getpid()]
 
 
+def test_hints_are_validated_and_closing_ends_their_wait(connect, service):
+    channel, key = connect(), bytes(8)
+    for method, *args in ("send_hint", b"x"), ("send_hint", "text"), ("request_hints", [key, None]):
+        with pytest.raises(InvalidArgument, match="the key of a hint must be 8 bytes"):
+            channel.call(method, tuple(args))
+    for method, *args in ("wait_hints", -1, 0), ("hint_requests", "text"):
+        with pytest.raises(InvalidArgument):
+            channel.call(method, tuple(args))
+    assert channel.call("hint_requests", (0,))[1] == []
+    channel.sock.sendall(request("wait_hints", 0, 60_000_000))
+    wait_until(lambda: service._inboxes)
+    service.close(TIMEOUT_SECS)
+    assert channel.receive() == (0, [])
+
+
 def test_invalid_arguments_store_nothing(connect, store):
     channel = connect()
     for method, *args in [
