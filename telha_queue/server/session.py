@@ -35,6 +35,7 @@ from telha_queue.errors import (
 )
 from telha_queue.facade.arguments import blob, integer, worker, worker_schedules
 from telha_queue.facade.held_leases import held_leases
+from telha_queue.facade.hints import HintedPauses
 from telha_queue.facade.limit_arguments import limit_name, page_key, throttle_us
 from telha_queue.facade.operations import OPERATIONS, Check, Operations
 from telha_queue.facade.wakeup_queue import WakeupQueue, always_connected
@@ -701,6 +702,10 @@ class SessionFactory:
     def failure(self) -> str | None:
         """The reason the queue rejects writes, or None."""
         return self._queue.failure
+
+    def hinted_pauses(self) -> HintedPauses:
+        """Return the pauses of a stream, which may watch a job once its session has read that job."""
+        return HintedPauses(self._queue)
 
     def close(self) -> None:
         """Interrupt every wait for jobs."""

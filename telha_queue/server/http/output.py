@@ -16,6 +16,7 @@ from starlette.responses import Response, StreamingResponse
 from starlette.types import Receive, Scope, Send
 
 from telha_queue.errors import JobError
+from telha_queue.facade.hints import HintedPauses
 from telha_queue.output import MAX_POSITION, Item, OutputReader, Reset, json_line
 from telha_queue.server.http.auth import CurrentSession, session_of
 from telha_queue.server.http.errors import job_error_response, openapi_errors
@@ -67,12 +68,13 @@ class _Stream(StreamingResponse):
         super().__init__(() if IS_HEAD in request.scope else self._chunks(), 200, UNBUFFERED, "text/event-stream")
         self._request, self._name, self._reader, self._follows = request, name, reader, follows
         self._streams: OutputStreams = request.app.state.streams
+        self._pauses: HintedPauses = request.app.state.auth.sessions.hinted_pauses()
         self._has_ended = False
         request.state.is_stream = True  # for the listener's shutdown
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         try:
-            with self._streams.limiter.slot(self._name):
+            with self._streams.limiter.slot(self._name), self._pauses:
                 await super().__call__(scope, receive, send)
         finally:  # reference cycles would keep the rows of a client that has disconnected
             del self.body_iterator
@@ -89,7 +91,9 @@ class _Stream(StreamingResponse):
                 yield chunk or b": keep-alive\n\n"
                 keepalive_at = time.monotonic() + KEEPALIVE_SECS
             if self._follows and not self._has_ended:
-                await asyncio.sleep(self._reader.pause_secs)
+                if not chunk:
+                    self._pauses.watch(self._reader.job_id)
+                await self._pauses.sleep_async(self._reader.pause_secs)
 
     def _read(self) -> tuple[bytes, float]:
         """Return the next events, and the CPU time that they took."""

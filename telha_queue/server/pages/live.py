@@ -9,6 +9,7 @@ from contextlib import suppress
 from starlette.concurrency import run_in_threadpool
 
 from telha_queue.errors import JobError, UnsupportedByEngine
+from telha_queue.facade.hints import HintedPauses
 from telha_queue.job import JobRecord
 from telha_queue.output import last_position
 from telha_queue.render import parse, waiting, workers, workflows
@@ -43,21 +44,33 @@ def _unserved_kinds(ctx: PageContext, job: JobRecord) -> set[str]:
     return set()
 
 
-async def events(ctx: Callable[[], PageContext]) -> AsyncIterator[str]:
+async def events(ctx: Callable[[], PageContext], pauses: HintedPauses) -> AsyncIterator[str]:
     """Yield an event immediately, since the page may already be stale, and then whenever the fingerprint changes.
 
     Each poll authenticates again, so the stream ends if the token is revoked or the server stops.
     """
+
+    def poll() -> tuple[object, str | None]:
+        context = ctx()
+        return fingerprint(context), context.param("job")
+
     previous: object = None
-    idle_polls = 0
-    while True:
-        try:
-            current = await run_in_threadpool(lambda: fingerprint(ctx()))
-        except JobError:
-            return  # The browser reconnects, and that request is checked again.
-        if current != previous:
-            yield "data: changed\n\n"
-            previous, idle_polls = current, 0
-        elif (idle_polls := idle_polls + 1) % _KEEPALIVE_POLLS == 0:
-            yield "data: unchanged\n\n"
-        await asyncio.sleep(POLL_SECS)
+    idle_polls, was_hinted = 0, False
+    with pauses:
+        while True:
+            try:
+                current, job_id = await run_in_threadpool(poll)
+            except JobError:
+                return  # The browser reconnects, and that request is checked again.
+            if job_id:
+                pauses.watch(parse.job_id_of(job_id))
+            if current != previous:
+                yield "data: changed\n\n"
+                previous, idle_polls = current, 0
+            elif (idle_polls := idle_polls + 1) % _KEEPALIVE_POLLS == 0:
+                yield "data: unchanged\n\n"
+            if was_hinted:  # A fingerprint takes several reads, so hints may end only every other pause.
+                await asyncio.sleep(POLL_SECS)
+                was_hinted = False
+            else:
+                was_hinted = await pauses.sleep_async(POLL_SECS)

@@ -249,7 +249,8 @@ class Site:
             await run_in_threadpool(session_of, request)
         except JobError:
             return Response(status_code=204, headers=HEADERS)  # 204 stops EventSource from reconnecting.
-        stream = () if IS_HEAD in request.scope else events(lambda: self._context(request, params))
+        pauses = self._sessions.hinted_pauses()
+        stream = () if IS_HEAD in request.scope else events(lambda: self._context(request, params), pauses)
         return StreamingResponse(stream, 200, HEADERS | UNBUFFERED, "text/event-stream")
 
     async def _login(self, request: Request) -> Response:
