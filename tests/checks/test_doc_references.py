@@ -11,7 +11,7 @@ from telha_queue import errors, workflows
 from telha_queue.config import QueueConfig
 from telha_queue.facade import arguments
 from telha_queue.facade.aliases import MOVED_MODULES
-from tests.checks.pages import ROOT, SUFFIXES, page, quoted
+from tests.checks.pages import ROOT, SUFFIXES, page, quoted, table
 
 PATTERNS = ("*.md", "docs/**/*.md", "ext/**/*.md", "demo/*.md", "bench/**/*.md", "tests/torture/*.md")
 PAGES = sorted(path for pattern in PATTERNS for path in ROOT.glob(pattern))
@@ -84,6 +84,15 @@ def test_pages_named_in_sources_exist() -> None:
         if not link_resolves(ROOT / "README.md", link)
     ]
     assert missing == []
+
+
+def test_stages_of_a_job_name_existing_functions() -> None:
+    for row in table(page("docs/internals/architecture.md"), "stage"):
+        [name], [path] = quoted(row["function"]), quoted(row["file"])
+        source = page(path if path.startswith("ext/") else f"telha_queue/{path}")
+        owner, _, function = name.rpartition(".")
+        assert re.search(rf"def [\w ]*\b{function}\(", source), name
+        assert not owner or re.search(rf"class {owner}\b", source), name
 
 
 def test_install_commands_use_a_clone() -> None:
