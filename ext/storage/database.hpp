@@ -25,6 +25,7 @@
 #include "storage/file_system.hpp"
 #include "storage/open_check.hpp"
 #include "storage/pinned_file_system.hpp"
+#include "storage/result_compression.hpp"
 #include "storage/settings.hpp"
 #include "storage/space_reclaimer.hpp"
 #include "storage/synced_files.hpp"
@@ -163,6 +164,9 @@ class Database {
     synced_files_.finish_open(sequence);
     background_errors_->watch(db_.get());
     reclaimer_.emplace(db_.get(), handles_, &synced_files_, settings.memtable_bytes);
+    if (compression(ColumnFamily::kResults) == rocksdb::kLZ4Compression) {
+      result_compression_.emplace(db_.get(), family(ColumnFamily::kResults));
+    }
     status = synced_files_.write_mark();
     if (!status.ok()) (void)close();
     return status;
@@ -171,6 +175,11 @@ class Database {
   // Starts returning the disk space of deleted rows in the background. Does nothing after open_read_only().
   void reclaim_space() noexcept {
     if (reclaimer_) reclaimer_->request();
+  }
+
+  // See ResultCompression::note(). Does nothing after open_read_only().
+  void note_result(const rocksdb::Slice& result) noexcept {
+    if (result_compression_) result_compression_->note(result);
   }
 
   // Makes background errors set `failure` until the database is closed. Call after each open().
@@ -214,6 +223,7 @@ class Database {
   rocksdb::Status close() noexcept {
     if (db_ == nullptr) return rocksdb::Status::OK();
     reclaimer_.reset();
+    result_compression_.reset();
     background_errors_->watch(nullptr);
     for (auto*& handle : handles_) {
       if (handle != nullptr) db_->DestroyColumnFamilyHandle(handle);
@@ -401,6 +411,7 @@ class Database {
   std::unique_ptr<rocksdb::DB> db_;
   std::array<rocksdb::ColumnFamilyHandle*, kColumnFamilies> handles_{};
   mutable std::optional<SpaceReclaimer> reclaimer_;
+  std::optional<ResultCompression> result_compression_;
 };
 
 }  // namespace telha

@@ -99,6 +99,7 @@ cdef extern from "storage/database.hpp" namespace "telha" nogil:
     cdef cppclass Database:
         DB* db() noexcept
         ColumnFamilyHandle* family(ColumnFamily family) noexcept
+        void note_result(const Slice& result) noexcept
 
 cdef extern from "storage/write_failure.hpp" namespace "telha" nogil:
     cdef cppclass WriteFailure:

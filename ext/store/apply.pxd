@@ -163,6 +163,8 @@ cdef inline void put_updated_job(
 
 cdef inline void put_result(Store* store, WriteBatch* batch, const Row& row, Bytes external_result) noexcept nogil:
     """Stage the external result of a job that the same batch completes."""
+    if not store.failure.is_set():
+        store.database.note_result(slice_of_bytes(external_result))
     batch.Put(store.database.family(RESULTS), Slice(row.job_id(), JOB_ID_BYTES), slice_of_bytes(external_result))
 
 
