@@ -229,8 +229,15 @@ def _explain_missing_dependency(scope: Scope, is_explicit: bool) -> Iterator[Non
 @click.option("--payload", "payload_only", is_flag=True, help="Write only the raw payload to stdout.")
 @integer_option("--step", low=1, help="List a workflow's steps from N, and that step's children.")
 @integer_option("--child", low=0, help="With --step: list the children from position N; the first is 0.")
+@click.option("--all-frames", is_flag=True, help="Show the frames of libraries in tracebacks.")
 def show(
-    path: str | None, as_json: bool, id_text: str, payload_only: bool, step: int | None, child: int | None
+    path: str | None,
+    as_json: bool,
+    id_text: str,
+    payload_only: bool,
+    step: int | None,
+    child: int | None,
+    all_frames: bool,
 ) -> None:
     """Show a job from any scope, with its event trail and why it is waiting.
 
@@ -269,9 +276,11 @@ def show(
         fields = describe.fields(job, names[job.scope], payload, now_us(), dead, wait) + parts.fields()
         fields += [("waiting", each.text) for each in waits if each.reason != "workflow"]  # the state has that one
         head = tables.Table(("", ""), [tables.Row(field) for field in fields], min_last_width=tables.ID_CHARS)
-        trail = [tables.Row(step) for step in describe.trail_rows(job, task)]
-        events = tables.Table(("TIME", "SINCE", "EVENT", "DETAIL"), trail, right=(1,), state=2)
+        trail = describe.trail_rows(job, task, all_frames=all_frames)
+        events = tables.Table(("TIME", "SINCE", "EVENT", "DETAIL"), [*map(tables.Row, trail)], right=(1,), state=2)
         tables.show(head, *parts.tables(now_us()), events)
+        if trail != describe.trail_rows(job, task):
+            click.echo(f"to see all frames: {command_hint('jobs', 'show', job_id, '--all-frames')}", err=True)
         parts.print_hints(job_id)
         if job.is_held:
             click.echo(f"to see its dependencies: {command_hint('jobs', 'graph', job_id)}", err=True)

@@ -24,11 +24,13 @@ if TYPE_CHECKING:
 _STYLES = {
     "pending": "cyan",
     "leased": "yellow",
+    "running": "yellow",
     "completed": "green",
     "dead": "bold red",
     "cancelled": "magenta",
     "failed": "red",
     "reaped": "red",
+    "rejected": "red",
 }
 """Colours of job states and event names."""
 ID_CHARS = 36
@@ -44,6 +46,13 @@ class Row(NamedTuple):
 
     cells: Sequence[str]
     note: str = ""
+    lines: Sequence[str] = ()
+    """Further notes, each on a line of its own. They are never headings."""
+
+    def notes(self) -> list[tuple[str, int]]:
+        """Return each note with its indentation."""
+        first = [(self.note, _INDENT if self.cells else 0)] if self.note else []
+        return first + [(line, _INDENT) for line in self.lines]
 
 
 class Table(NamedTuple):
@@ -81,18 +90,18 @@ def show(*tables: Table) -> None:
 
 
 def _escape(table: Table) -> Table:
-    rows = [Row([printable(cell) for cell in row.cells], printable(row.note)) for row in table.rows]
+    rows = [Row([*map(printable, row.cells)], printable(row.note), [*map(printable, row.lines)]) for row in table.rows]
     return table._replace(rows=rows)
 
 
 def _print_plain(table: Table) -> None:
     widths = [min(width, _MAX_PADDED_CHARS) for width in _widths(table, len)]
-    for cells, note in [Row(table.header), *table.rows]:
+    for row in [Row(table.header), *table.rows]:
         padded = [
             cell.rjust(width) if column in table.right else cell.ljust(width)
-            for column, (cell, width) in enumerate(zip(cells, widths, strict=False))
+            for column, (cell, width) in enumerate(zip(row.cells, widths, strict=False))
         ]
-        for line in ((" " * _GAP).join(padded), " " * _INDENT * bool(cells) + note):
+        for line in ((" " * _GAP).join(padded), *(" " * indent + note for note, indent in row.notes())):
             if line.strip():
                 click.echo(line.rstrip())
 
@@ -120,11 +129,11 @@ def _print_rich(table: Table) -> None:
     for row in table.rows:
         if row.cells:
             run.append(row)
-        if row.note:
+        for text, indent in row.notes():
             _print_rows(grid_console, table, widths, run)
             run = []
-            note = Text(row.note, "dim" if row.cells else "bold", overflow="fold")
-            console.print(Padding(note, (0, 0, 0, _INDENT if row.cells else 0)))
+            note = Text(text, "dim" if indent else "bold", overflow="fold")
+            console.print(Padding(note, (0, 0, 0, indent)))
     _print_rows(grid_console, table, widths, run)
 
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import UUID
 
@@ -16,8 +17,8 @@ from telha_queue.cli.connection import open_queue
 from telha_queue.cli.hints import command_hint
 from telha_queue.cli.options import ExplicitScope, queue_options
 from telha_queue.errors import PermissionDenied
-from telha_queue.render import describe, scopes, workflows
-from telha_queue.render.text import duration, size, timestamp
+from telha_queue.render import agents, describe, scopes, workflows
+from telha_queue.render.text import clipped, duration, plural, size, timestamp
 
 if TYPE_CHECKING:
     from telha_queue.job import JobRecord
@@ -26,6 +27,7 @@ if TYPE_CHECKING:
 
 _LISTED_CHILDREN = 20
 _VALUE_CHARS = 60
+_LINE_CHARS = 500
 
 
 class WorkflowParts(NamedTuple):
@@ -70,6 +72,10 @@ class WorkflowParts(NamedTuple):
         rows = [] if self.parent_id is None else [("parent", str(self.parent_id))]
         if self.status is not None and self.status.activity and not self.status.is_suspended:
             rows.append(("workflow", self.status.activity))
+        if self.status is not None and self.status.retry is not None:
+            rows.append(("retry", str(self.status.retry)))
+        if self.status is not None and (tokens := workflows.usage_summary(self.status)):
+            rows.append(("usage", tokens))
         if self.children is not None:
             rows.append(
                 ("children", f"of step {self.children.step.number}: {workflows.children_summary(self.children)}")
@@ -80,7 +86,7 @@ class WorkflowParts(NamedTuple):
         """Return the tables of steps, children and signals that have any rows."""
         if self.status is None:
             return []
-        steps = [*map(_step_row, self.status.steps)]
+        steps = _step_rows(self.status.steps) + _running_rows(self.status)
         listed = self.children.rows if self.children else []
         children = [_child_row(child, now_us, self.waits) for child in listed[:_LISTED_CHILDREN]]
         if len(listed) > _LISTED_CHILDREN:
@@ -96,7 +102,7 @@ class WorkflowParts(NamedTuple):
         return [table for table in parts if table.rows]
 
     def print_hints(self, job_id: UUID) -> None:
-        """Print the commands that show the steps and children that were left out."""
+        """Print the commands that show the steps and children that were left out, and the one that retries."""
         hints: dict[str, tuple[object, ...]] = {}
         if self.status is not None and self.status.steps and (first := self.status.steps[0].number) > 1:
             hints["earlier steps"] = (max(first - workflows.PAGE_STEPS, 1),)
@@ -106,12 +112,56 @@ class WorkflowParts(NamedTuple):
             hints["later children"] = (self.children.step.number, "--child", self.children.next)
         for label, args in hints.items():
             click.echo(f"{label}: {command_hint('jobs', 'show', job_id, '--step', *args)}", err=True)
+        if self.status is not None and self.status.retry is not None:
+            number = self.status.retry.step.number
+            retry = command_hint("jobs", "retry", job_id, "--from-step", number)
+            click.echo(f"to retry from step {number}: {retry}", err=True)
 
 
 def _step_row(step: workflows.StepStatus) -> tables.Row:
     took = "" if step.duration_us is None else duration(step.duration_us)
-    detail = ", ".join(filter(None, (workflows.step_note(step), step.value and _summary(step.value))))
-    return tables.Row((str(step.number), step.type, step.name, step.state, took, detail), step.error or "")
+    reply, result, usage = step.agent
+    value = None if reply or result or step.value is None else _summary(step.value)
+    detail = ", ".join(filter(None, (workflows.step_note(step), value, usage and str(usage), reply and reply.warning)))
+    cells = str(step.number), step.type, step.name, step.label, took, detail
+    return tables.Row(cells, step.error or "", [*_conversation(step.agent)])
+
+
+def _step_rows(steps: list[workflows.StepStatus]) -> list[tables.Row]:
+    """What a request has told the model precedes its row, below the previous step if there is one."""
+    rows = [tables.Row(())]
+    for step in steps:
+        if (reply := step.agent.reply) is not None:
+            lines = [_line(f"rejected {each.subject}", each.reason) for each in reply.rejected]
+            lines += [_line("user", reply.prompt)] if reply.prompt else []
+            rows[-1] = rows[-1]._replace(lines=[*rows[-1].lines, *lines])
+        rows.append(_step_row(step))
+    return rows if rows[0].lines else rows[1:]
+
+
+def _running_rows(status: workflows.WorkflowStatus) -> list[tables.Row]:
+    if status.next_step is not None:  # they follow the last stored step
+        return []
+    rows = [tables.Row(("", "step", each.name, "running", duration(each.duration_us), "")) for each in status.running]
+    if status.running_count > len(rows):
+        rows.append(tables.Row((), f"and {plural(status.running_count - len(rows), 'more running step')}"))
+    return rows
+
+
+def _conversation(step: agents.AgentStep) -> Iterator[str]:
+    if (reply := step.reply) is not None:
+        if reply.text:
+            yield _line("model", reply.text)
+        yield from (_line("calls", str(call)) for call in reply.tool_calls)
+        if reply.omitted_calls:
+            yield f"and {plural(reply.omitted_calls, 'more call')}"
+    if (result := step.tool_result) is not None and result.text:
+        yield _line("result" if result.outcome == "returned" else "reason", result.text)
+
+
+def _line(label: str, text: str) -> str:
+    """Join the lines of a text, so that a model cannot imitate a row of the table."""
+    return f"{label}: {clipped(' '.join(text.split()), _LINE_CHARS)}"
 
 
 def _child_row(child: workflows.Child, now_us: int, waits: dict[UUID, str]) -> tables.Row:

@@ -108,11 +108,11 @@ def _contents(job: JobRecord) -> tuple[FrameworkTask | None, str, str]:
         return None, "", "payload hidden"
     with suppress(UnicodeDecodeError):
         if b"\0" not in payload:
-            return None, _arguments(payload.decode()), ""
+            return None, arguments_text(payload.decode()), ""
     return None, "", f"{size(len(payload))}, not text"
 
 
-def _arguments(text: str) -> str:
+def arguments_text(text: str) -> str:
     """Format JSON on one line, and an object as keyword arguments: `to="ann", copies=2`. Other text is unchanged."""
     if text.lstrip().startswith(("{", "[", '"')):
         with suppress(ValueError, RecursionError):

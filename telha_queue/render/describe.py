@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import base64
 import codecs
+import re
 from typing import Any, NamedTuple
 
 from telha_queue.facade import framework_tasks
 from telha_queue.facade.row_text import error_line as error_line
 from telha_queue.job import UNTIL, DeadJob, JobEvent, JobRecord, JobState, dead_reason_label, shown_error
-from telha_queue.render import scopes
+from telha_queue.render import scopes, tracebacks
 from telha_queue.render.parse import STATUSES
 from telha_queue.render.text import age, clipped, duration, plural, size, timestamp
 from telha_queue.scope import Scope
@@ -17,7 +18,7 @@ from telha_queue.scope import Scope
 PAST_TENSES = {"retry": "retried", "cancel": "cancelled", "archive": "archived", "purge": "purged"}
 """What each bulk action did to a job."""
 _PREVIEW_CHARS = 200
-_ALLOWED_WHITESPACE = "\t\n\r"
+_ALLOWED_WHITESPACE = re.compile("[\t\n\r]")
 
 
 def state_of(job: JobRecord) -> str:
@@ -160,7 +161,7 @@ def as_text(payload: bytes, chars: int) -> str | None:
         text = codecs.getincrementaldecoder("utf-8")().decode(head, final=len(head) == len(payload))
     except UnicodeDecodeError:
         return None
-    return text if all(char.isprintable() or char in _ALLOWED_WHITESPACE for char in text) else None
+    return text if _ALLOWED_WHITESPACE.sub("", text).isprintable() else None
 
 
 class TrailEntry(NamedTuple):
@@ -188,11 +189,13 @@ def trail(job: JobRecord, task: framework_tasks.FrameworkTask | None = None) -> 
     return entries
 
 
-def trail_rows(job: JobRecord, task: framework_tasks.FrameworkTask | None = None) -> list[tuple[str, str, str, str]]:
-    """Return the event trail as table rows, one per line of detail."""
+def trail_rows(
+    job: JobRecord, task: framework_tasks.FrameworkTask | None = None, *, all_frames: bool = True
+) -> list[tuple[str, str, str, str]]:
+    """Return the event trail as table rows, one per line of detail. Without `all_frames`, tracebacks are folded."""
     rows: list[tuple[str, str, str, str]] = []
     for at, since, name, detail in trail(job, task):
-        first, *more = detail.splitlines() or [""]
+        first, *more = (detail if all_frames else tracebacks.folded(detail)).splitlines() or [""]
         rows.append((at, since, name, first))
         rows.extend(("", "", "", line) for line in more)
     return rows

@@ -17,6 +17,11 @@ def plural(count: int, noun: str) -> str:
     return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
 
 
+def excerpt(text: str, chars: int) -> str:
+    """Truncate, and escape lone surrogates, which JSON can hold and UTF-8 cannot."""
+    return clipped(text, chars).encode(errors="backslashreplace").decode()
+
+
 def timestamp(at_us: int) -> str:
     """Format a timestamp in UTC to the millisecond: 2026-11-30T22:19:04.125Z."""
     if at_us > _MAX_DATETIME_US:

@@ -9,8 +9,9 @@ from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import PermissionDenied, UnsupportedByEngine
 from telha_queue.facade.unfinished import suspension_of
 from telha_queue.job import JobRecord, JobState
-from telha_queue.render import describe
-from telha_queue.render.text import clipped, duration, timestamp
+from telha_queue.model.workflow_rows import RowKeys
+from telha_queue.render import agents, describe
+from telha_queue.render.text import clipped, duration, excerpt, timestamp
 from telha_queue.scope import Scope
 
 PAGE_STEPS = 25
@@ -53,6 +54,52 @@ class StepStatus(NamedTuple):
     children: int = 0
     error: str | None = None
     value: Value | None = None
+    expects: str | None = None
+    agent: agents.AgentStep = agents.NOT_AN_AGENT
+
+    @property
+    def label(self) -> str:
+        """Like `state`, but the outcome of a tool that has completed without a result, such as "rejected"."""
+        result = self.agent.tool_result
+        return result.outcome if result and self.state == "completed" and result.outcome != "returned" else self.state
+
+    @property
+    def may_run_again(self) -> bool:
+        """Whether a dead workflow can be retried from this step."""
+        return self.type != "restart" and self.state not in ("discarded", "unreadable")
+
+    @property
+    def title(self) -> str:
+        """Such as "step 3 (publish)"."""
+        return f"step {self.number} ({self.name})" if self.name else f"step {self.number}"
+
+
+class RunningStep(NamedTuple):
+    """A step that has been running for some seconds. It gets its number when it is stored."""
+
+    name: str
+    started_at: int
+    duration_us: int
+
+
+class RetryAdvice(NamedTuple):
+    """The step from which to retry a dead workflow, because a plain retry cannot help."""
+
+    step: StepStatus
+
+    def __str__(self) -> str:
+        step = self.step
+        if step.type == "defer":
+            reason = f"This workflow cannot resume past {step.title}, because its deferred job may have run."
+        elif step.error is not None:
+            reason = f"A plain retry would replay the stored error of {step.title}, which the workflow has handled."
+        elif step.agent.reply is not None:
+            reason = f"A plain retry would replay the stored reply of {step.title}, without asking the model."
+        elif step.label == "rejected":
+            reason = f"A plain retry would replay the stored rejection of {step.title}, without calling the tool."
+        else:
+            reason = f"A plain retry would replay the stored outcome of {step.title}."
+        return f"{reason} A retry from that step runs it and all later steps again."
 
 
 class Signal(NamedTuple):
@@ -115,13 +162,25 @@ class WorkflowStatus(NamedTuple):
     """The first children of `open_step`, if that is a gather."""
     signals: list[Signal]
     has_more_signals: bool
+    has_restarted: bool = False
+    """Whether a restart has discarded earlier steps. It is determined only if `usage` is not None."""
+    retry: RetryAdvice | None = None
+    running: tuple[RunningStep, ...] = ()
+    """The ten oldest, whichever page `steps` is."""
+    running_count: int = 0
+
+    @property
+    def usage(self) -> agents.Usage | None:
+        """The tokens of `steps`, or None if none of them has used a model."""
+        return agents.total(step.agent.usage for step in self.steps)
 
 
 def has_rows(queue: Any, job: JobRecord) -> bool:
-    """Return whether a job has steps or signals that the caller of this queue or session may read. Costs one read."""
+    """Return whether a job has stored or running steps, or signals, that the caller may read. Costs one read."""
+    keys = RowKeys(job.scope.key, job.job_id)
     try:
-        owner = job.scope.key + job.job_id.bytes
-        return any(key < owner + b"t" for key, _ in queue.data(STEPS_FAMILY).scan(owner, limit=1))  # output sorts later
+        first_rows = queue.data(STEPS_FAMILY).scan(keys.prefix, limit=1)
+        return any(key <= keys.running_steps for key, _ in first_rows)  # output sorts later
     except (PermissionDenied, UnsupportedByEngine):  # an older server denies a tenant all application data
         return False
 
@@ -146,7 +205,7 @@ def listed_wait(queue: Any, job: JobRecord, now_us: int) -> str:
         return ""
     if wait.is_sleep:
         return f"wakes in {duration(max((wait.until or 0) - now_us, 0))}"
-    names = clipped(" or ".join(wait.signals), _PREVIEW_CHARS).encode(errors="backslashreplace").decode()
+    names = excerpt(" or ".join(wait.signals), _PREVIEW_CHARS)
     timeout = "" if wait.until is None else f", times out in {duration(max(wait.until - now_us, 0))}"
     return f"waits for signal {names}{timeout}" if wait.signals else f"waits for its children{timeout}"
 
@@ -164,12 +223,32 @@ def wait_phrase(step: StepStatus, now_us: int, children_phrase: str = "") -> str
     return ", ".join(filter(None, (children_phrase or f"waits for signal {' or '.join(step.signals)}", until)))
 
 
+def running_phrase(oldest: RunningStep, count: int) -> str:
+    """Describe the steps that are running."""
+    name, age = f'"{oldest.name}"', duration(oldest.duration_us)
+    if count > 1:
+        return f"is running {count:,} steps; the oldest, {name}, began {age} ago"
+    return f"has been running the step {name} for {age}"
+
+
 def step_note(step: StepStatus) -> str:
     """Return what a step's type, name and state leave out, apart from its value and error. May be empty."""
     until = f"until {timestamp(step.until)}" if step.state == "waiting" and step.until is not None else ""
     if step.type in ("gather", "first"):
         return ", ".join(filter(None, ("1 child" if step.children == 1 else f"{step.children:,} children", until)))
-    return until if step.received is None else f"received {step.received}"
+    if step.received is not None:
+        return f"received {step.received}"
+    return ", ".join(filter(None, (until, step.expects and f"expects {step.expects}")))
+
+
+def usage_summary(status: WorkflowStatus) -> str:
+    """Total the tokens of the steps on a page, and say what that leaves out. Empty if no step has used a model."""
+    if (usage := status.usage) is None:
+        return ""
+    text, first, last = str(usage), status.steps[0].number, status.steps[-1].number
+    if first > 1 or last < status.last_step:
+        text += f" in steps {first:,} to {last:,} of {status.last_step:,}; the other steps are not counted"
+    return f"{text}; a restart has discarded earlier steps, which are not counted" if status.has_restarted else text
 
 
 def children_summary(children: Children) -> str:
@@ -187,10 +266,14 @@ def as_json(status: WorkflowStatus | None) -> dict[str, Any]:
     return {
         "activity": status.activity or None,
         "last_step": status.last_step,
-        "steps": [*map(_with_preview, status.steps)],
+        "steps": [*map(_step_as_json, status.steps)],
         "next": status.next_step,
         "signals": [*map(_with_preview, status.signals)],
         "has_more_signals": status.has_more_signals,
+        "running": [each._asdict() for each in status.running],
+        "running_count": status.running_count,
+        "usage": None if (usage := status.usage) is None else usage._asdict() | {"has_restarted": status.has_restarted},
+        "retry_step": None if status.retry is None else status.retry.step.number,
     }
 
 
@@ -201,6 +284,12 @@ def children_as_json(children: Children, scope: Scope) -> dict[str, Any]:
         for position, job in children.rows
     ]
     return {"step": children.step.number, "total": children.step.children, "items": items, "next": children.next}
+
+
+def _step_as_json(step: StepStatus) -> dict[str, Any]:
+    fields = _with_preview(step)
+    del fields["agent"]
+    return fields | step.agent.as_json()
 
 
 def _with_preview(row: StepStatus | Signal) -> dict[str, Any]:

@@ -7,7 +7,7 @@ a malformed one is reported in its place, and texts are truncated.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from itertools import islice
+from itertools import islice, starmap
 from typing import TYPE_CHECKING, Any
 
 from telha_queue.data import STEPS_FAMILY
@@ -15,7 +15,8 @@ from telha_queue.errors import CorruptRecord, InvalidArgument
 from telha_queue.facade.unfinished import is_lingering
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
 from telha_queue.model.workflow_rows import MAX_NAME_BYTES, Rows
-from telha_queue.render.text import clipped
+from telha_queue.render import agents
+from telha_queue.render.text import excerpt
 from telha_queue.render.workflows import (
     CHILD_STATES,
     MAX_STEP,
@@ -23,13 +24,17 @@ from telha_queue.render.workflows import (
     PAGE_STEPS,
     Child,
     Children,
+    RetryAdvice,
+    RunningStep,
     Signal,
     StepStatus,
     Value,
     WorkflowStatus,
     has_rows,
+    running_phrase,
     wait_phrase,
 )
+from telha_queue.workflows.activity import read_activity
 from telha_queue.workflows.children import children_at
 from telha_queue.workflows.control import is_released
 from telha_queue.workflows.history import last_stored_number
@@ -44,6 +49,7 @@ _SEARCHED_STEPS = 1000
 _VALUE_BYTES = 65 * 1024
 """More than any preview needs."""
 _ERROR_CHARS = 1000
+_TYPE_CHARS = 500
 _FAILURE_EVENTS = ("failed", "dead", "completed")
 """The ends of an attempt in which a step may have raised."""
 
@@ -77,11 +83,6 @@ def count_enqueued(queue: Source, job: JobRecord, number: int) -> int | None:
         return None
 
 
-def first_defer(queue: Source, job: JobRecord) -> StepStatus | None:
-    """Return the `defer` step at which a plain retry would stop, if there is one among the first 1,000 steps."""
-    return _Reader(queue, job).first_defer()
-
-
 class _Reader:
     """Builds one `WorkflowStatus` from a workflow's rows, which a worker may be changing meanwhile."""
 
@@ -113,25 +114,59 @@ class _Reader:
         is_waiting = open_step is not None and open_step.state == "waiting"
         is_suspended = is_waiting and is_delayed
         lingers = is_waiting and step is not None and is_lingering(self._job, step.type, step.lease)
-        if open_step is not None and (is_suspended or lingers):
+        running, running_count = self._running() if self._job.state is JobState.LEASED else ((), 0)
+        if running:
+            activity = running_phrase(running[0], running_count)
+        elif open_step is not None and (is_suspended or lingers):
             activity = wait_phrase(open_step, self._now_us, _gather_phrase(children, collected) if children else "")
         else:
             activity = self._progress(open_step, last_stored)
         signals = [*islice(self._signals(), _LISTED_SIGNALS + 1)]
         listed, has_more = signals[:_LISTED_SIGNALS], len(signals) > _LISTED_SIGNALS
-        return WorkflowStatus(
+        status = WorkflowStatus(
             activity, is_suspended, last_step, steps, next_step, open_step, children, listed, has_more
         )
+        return status._replace(
+            has_restarted=status.usage is not None and self._has_restarted(steps),
+            retry=self._retry_advice() if self._job.state is JobState.DEAD else None,
+            running=running,
+            running_count=running_count,
+        )
+
+    def _running(self) -> tuple[tuple[RunningStep, ...], int]:
+        """Return the oldest running steps, and the number of all."""
+        activity = read_activity(self._rows, self._job)
+        steps = (RunningStep(_text(name), at, max(self._now_us - at, 0)) for name, at in activity.running)
+        return tuple(steps), activity.running_count
+
+    def _has_restarted(self, steps: list[StepStatus]) -> bool:
+        first = steps[0] if steps[0].number == 1 else _decode(self._rows.get(self._rows.step(1)))
+        return first is not None and first.type == "restart"
+
+    def _retry_advice(self) -> RetryAdvice | None:
+        """Choose the earliest step that defeats a plain retry. The error's text is not used: it can quote a model."""
+        obstacles = [step for step in (self._first_defer(), self._recorded_retry_step()) if step is not None]
+        return RetryAdvice(min(obstacles, key=lambda step: step.number)) if obstacles else None
+
+    def _recorded_retry_step(self) -> StepStatus | None:
+        """Return the step from which the worker has advised a retry, if it is still stored."""
+        number = read_activity(self._rows, self._job).retry_step
+        if number is None or not 1 <= number <= MAX_STEP:
+            return None
+        step = self._describe(number, _decode(self._rows.get(self._rows.step(number))))
+        return step if step.may_run_again else None
 
     def _is_overtaken(self, step: Step) -> bool:
         """Whether a step still waits, although steps that overlap it have been stored with later numbers."""
         return step.type != "step" and self._rows.get(self._rows.step(step.number)) is None
 
-    def first_defer(self) -> StepStatus | None:
+    def _first_defer(self) -> StepStatus | None:
+        """Return the `defer` step at which a plain retry would stop, if there is one among the first 1,000 steps."""
         if not self._data.scan(self._rows.deferred, limit=1) and not last_retry(self._job):
             return None  # only a retry deletes those rows
-        steps = islice(self._stored(1, _SEARCHED_STEPS // 10), _SEARCHED_STEPS)
-        return next((step for step in steps if step.type == "defer" and step.state == "completed"), None)
+        steps = islice(self._decoded(1, _SEARCHED_STEPS // 10), _SEARCHED_STEPS)
+        defers = (self._describe(number, step) for number, step in steps if step and step.type == "defer")
+        return next((step for step in defers if step.state == "completed"), None)
 
     def require_step(self, number: int) -> Step:
         for key in (self._rows.open_step, self._rows.step(number)) if 1 <= number <= MAX_STEP else ():
@@ -149,11 +184,14 @@ class _Reader:
         return Children(self._describe(step.number, step), positions, rows, following)
 
     def _stored(self, first: int, page_rows: int) -> Iterator[StepStatus]:
+        return starmap(self._describe, self._decoded(first, page_rows))
+
+    def _decoded(self, first: int, page_rows: int) -> Iterator[tuple[int, Step | None]]:
         for key, row in self._rows.scan(self._rows.steps, page_rows, self._rows.step(first - 1)):
             if key >= self._rows.open_step:
                 return
             number = int.from_bytes(key.removeprefix(self._rows.steps)[:4].ljust(4, b"\0"))
-            yield self._describe(number, _decode(row) if key == self._rows.step(number) else None)
+            yield number, _decode(row) if key == self._rows.step(number) else None
 
     def _signals(self) -> Iterator[Signal]:
         prefix = self._rows.mailbox
@@ -178,6 +216,8 @@ class _Reader:
             step.children,
             _text(step.error, _ERROR_CHARS) if step.error else None,
             _value(step.value) if step.value else None,
+            _text(step.expects, _TYPE_CHARS) or None,
+            agents.read_step(step.name, step.value, step.exception) if step.type == "step" else agents.NOT_AN_AGENT,
         )
 
     def _state(self, step: Step) -> str:
@@ -209,13 +249,9 @@ class _Reader:
             return f"{verb} at step {self._rewind_to}"
         if open_step is not None:
             has_failed = state is JobState.DEAD and open_step.state == "failed"
-            return f"{'failed' if has_failed else verb} at {_label(open_step)}"
+            return f"{'failed' if has_failed else verb} at {open_step.title}"
         last = next(self._stored(last_stored, 1), None) if last_stored else None
-        return "" if last is None else f"{verb} past {_label(last)}"
-
-
-def _label(step: StepStatus) -> str:
-    return f"step {step.number} ({step.name})" if step.name else f"step {step.number}"
+        return "" if last is None else f"{verb} past {last.title}"
 
 
 def _gather_phrase(children: Children, collected: int) -> str:
@@ -236,8 +272,7 @@ def _decode(row: bytes | None) -> Step | None:
 
 
 def _text(text: str, chars: int = MAX_NAME_BYTES) -> str:
-    """Truncate, and escape lone surrogates, which JSON can hold and UTF-8 cannot."""
-    return clipped(text, chars).encode(errors="backslashreplace").decode()
+    return excerpt(text, chars)
 
 
 def _value(value: bytes) -> Value:

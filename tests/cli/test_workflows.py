@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 import time
 from collections.abc import Iterator
@@ -18,6 +19,7 @@ from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import ManualClock
 from tests.conftest import FAST_CONFIG
+from tests.sample_agent import conversation, hostile_agent, store_agent
 from tests.sample_workflow import ACME, Ingest, hostile_workflow, long_workflow
 
 
@@ -179,3 +181,47 @@ def test_export_lets_a_waiting_workflow_run_at_once(telha, queue, clock):
     delays = {line["kind"]: "not_before" in line for line in map(json.loads, result.stdout.splitlines())}
     assert delays == {"plain": True, "ingest": False, "embed": False}
     assert "will repeat" not in result.stderr
+
+
+def test_agent_run_reads_like_a_conversation(telha, queue):
+    job = conversation(queue)
+    result = telha("jobs", "show", job.job_id)
+    expected = [
+        "retry A plain retry would replay the stored rejection of step 6 (support: refund)",
+        "usage 1,300 input and 35 output tokens",
+        "DETAIL user: Where is my order? 1 step support: model request completed",
+        "100 input and 10 output tokens model: Let me look. calls: find_order(order=7) calls: refund(order=8)",
+        'result: {"status": "lost"} 3 step support: refund rejected',
+        "reason: order 8 is not yours",
+        "rejected the call of track: Unknown tool 5 step",
+    ]
+    assert re.search(".*".join(map(re.escape, expected)), words(result)), result.stdout
+    assert f"to retry from step 6: telha jobs retry {job.job_id} --from-step 6" in result.stderr
+    workflow = json.loads(telha("jobs", "show", job.job_id, "--json").stdout)["workflow"]
+    assert (workflow["retry_step"], {step["state"] for step in workflow["steps"]}) == (6, {"completed"})
+
+
+def test_running_steps_are_shown_before_any_is_stored(telha, queue):
+    job = store_agent(queue, running=[*"abcdefghijk"])
+    shown = words(telha("jobs", "show", job.job_id))
+    assert re.search('workflow is running 11 steps; the oldest, "a", began .* step j running .* 1 more running', shown)
+    workflow = json.loads(telha("jobs", "show", job.job_id, "--json").stdout)["workflow"]
+    assert (workflow["running"][0]["name"], len(workflow["running"]), workflow["running_count"]) == ("a", 10, 11)
+
+
+@pytest.mark.parametrize("on_terminal", [False, True])
+def test_model_text_stays_text(telha, queue, monkeypatch, on_terminal):
+    monkeypatch.setattr("telha_queue.cli.tables.on_terminal", lambda: on_terminal)
+    monkeypatch.setenv("NO_COLOR", "1")
+    shown = words(telha("jobs", "show", hostile_agent(queue).job_id))
+    assert shown.isprintable()
+    assert r"result: <b>\x1b[2J\ud800\u202e" in shown
+
+
+def test_frames_of_libraries_are_folded(telha, queue):
+    job = store_agent(queue, error='No\n  File "shop.py", line 1\n  File "/lib/site-packages/httpx/a.py", line 2')
+    result = telha("jobs", "show", job.job_id)
+    assert 'File "shop.py", line 1 … 1 frame in httpx' in words(result)
+    assert f"to see all frames: telha jobs show {job.job_id} --all-frames" in result.stderr
+    result = telha("jobs", "show", job.job_id, "--all-frames")
+    assert ("httpx/a.py" in result.stdout, result.stderr) == (True, "")

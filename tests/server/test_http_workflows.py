@@ -9,6 +9,7 @@ import pytest
 from telha_queue import JobState
 from telha_queue.server.access import Permission
 from telha_queue.server.http import workflows
+from tests.sample_agent import conversation, hostile_agent, store_agent
 from tests.sample_workflow import Ingest, hostile_workflow
 from tests.server.conftest import ACME, GLOBEX
 from tests.server.test_mcp import call_tools
@@ -112,3 +113,17 @@ def test_malformed_rows_over_http_and_mcp(jobs, http_client, serve):
     assert workflow["steps"][-1]["signals"][0] == r"<b>\x1b[2J\ud800"
     assert workflow["steps"][-1]["started_at_iso"] == "1970-01-01T00:00:00.000001Z"
     assert workflow["activity"].startswith(r"waits for signal <b>\x1b")
+
+
+def test_steps_describe_an_agent(jobs, http_client, make_token):
+    http = http_client(make_token("ops", ACME, permissions=[READ]))
+    for job in store_agent(jobs, running=["fetch"]), hostile_agent(jobs), conversation(jobs):
+        status = http.get(f"/v1/work-items/{job.job_id}/steps").json()
+        assert workflows.WorkflowSteps.model_validate(status).model_dump() == status
+    assert status["usage"] == {"input_tokens": 1300, "output_tokens": 35, "has_restarted": False}
+    first, _, third, *_ = status["steps"]
+    assert first["reply"]["tool_calls"][0] == {"tool": "find_order", "arguments": "order=7"}
+    assert (third["state"], third["tool_result"]) == (
+        "completed",
+        {"outcome": "rejected", "text": "order 8 is not yours"},
+    )

@@ -80,6 +80,7 @@ def test_every_route_page_and_tool(jobs, http_client, make_token, granted):
             *("GET /bulk/{action}", "GET /bulk/{action}/selected"),
             "GET /dead/retry",
             "GET /jobs/{job_id}/copy",
+            "GET /jobs/{job_id}/steps/{number}/retry",
         }
         assert (state_of(jobs), "secret" in "".join(texts)) == (before, True)
     else:

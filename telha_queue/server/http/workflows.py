@@ -37,6 +37,54 @@ _START = "The `next` of the previous page."
 _PREVIEW = "The start of the value's JSON, at most 200 characters."
 
 
+class TokenUsage(BaseModel):
+    """The tokens that a model has used."""
+
+    input_tokens: int
+    output_tokens: int
+
+
+class TotalUsage(TokenUsage):
+    """The tokens of the steps on one page."""
+
+    has_restarted: bool = Field(description="Whether a restart has discarded earlier steps.")
+
+
+class ToolCall(BaseModel):
+    """A call that a model has asked for."""
+
+    tool: str
+    arguments: str = Field(description="For people, such as `order=7`; at most 200 characters.")
+
+
+class Rejection(BaseModel):
+    """Why a call or an output was refused without running a step."""
+
+    tool: str | None = Field(description="Null for the output.")
+    reason: str
+
+
+class ModelReply(BaseModel):
+    """The start of a model's reply."""
+
+    prompt: str | None = Field(description="The user's prompt, on a run's first reply, if the agent stores it.")
+    rejected: list[Rejection] = Field(description="What was refused in the previous reply.")
+    model: str
+    text: str = Field(description="At most 500 characters.")
+    tool_calls: list[ToolCall] = Field(description="The first ten.")
+    omitted_calls: int
+    warning: str | None = Field(description="For people: why the reply ended early.")
+
+
+class ToolResult(BaseModel):
+    """The outcome of an agent's tool."""
+
+    outcome: str = Field(
+        description="`returned`, `rejected`, `failed`, `cancelled`, `asked for approval` or `deferred`."
+    )
+    text: str = Field(description="The result, or the reason why there is none; at most 300 characters.")
+
+
 class WorkflowStep(BaseModel):
     """A step of a workflow. Timestamps are microseconds since the Unix epoch."""
 
@@ -58,6 +106,18 @@ class WorkflowStep(BaseModel):
     error: str | None
     value_bytes: int | None
     value_preview: str | None = Field(description=_PREVIEW)
+    expects: str | None = Field(description="For people: the type of the value that a wait accepts, if known.")
+    reply: ModelReply | None = Field(description="Set if the step is an agent's model request.")
+    tool_result: ToolResult | None = Field(description="Set if the step is an agent's tool call.")
+    usage: TokenUsage | None = Field(description="Of a model request, or of the agents that a tool has called.")
+
+
+class RunningStep(BaseModel):
+    """A step that has been running for about two seconds or longer."""
+
+    name: str
+    started_at: int
+    duration_us: int = Field(description="So far.")
 
 
 class WorkflowSignal(BaseModel):
@@ -78,6 +138,10 @@ class WorkflowSteps(BaseModel):
     next: int | None = Field(description="Pass as `start` for the next page; null on the last page.")
     signals: list[WorkflowSignal] = Field(description="The first 20, by name and age.")
     has_more_signals: bool
+    running: list[RunningStep] = Field(description="The ten oldest. They are not among `steps` until they end.")
+    running_count: int
+    usage: TotalUsage | None = Field(description="Null if no step on this page has used a model.")
+    retry_step: int | None = Field(description="The step to retry from, if a plain retry cannot help a dead workflow.")
 
 
 class WorkflowChild(BaseModel):

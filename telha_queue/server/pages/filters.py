@@ -12,13 +12,14 @@ from telha_queue.causes import headline
 from telha_queue.facade import framework_tasks
 from telha_queue.facade.row_text import row_text
 from telha_queue.job import listed_at
-from telha_queue.render import kinds, limits, pauses, schedules, scopes, workers, workflows
+from telha_queue.render import kinds, limits, pauses, schedules, scopes, tracebacks, workers, workflows
 from telha_queue.render.describe import error_line, state_label, status_note, task_note
 from telha_queue.render.text import clipped, duration, printable, size, timestamp
 from telha_queue.server.pages.contents import value_contents
 from telha_queue.server.pages.timeline import run_time_us
 
 _PIECE_CHARS = 4096
+_MAX_PARAGRAPHS = 12
 _SHORT_WORD_CHARS = 16
 """A word of this length fits into any column of a phone's screen."""
 _LONG_RUN = re.compile(rf"([^ -]{{{_SHORT_WORD_CHARS + 1},}})")
@@ -39,6 +40,12 @@ def plural(count: int, noun: str) -> str:
 def lines(text: str) -> str:
     """Escape invisible characters, which could disguise the text, while preserving line breaks."""
     return "\n".join(printable(line.expandtabs(4)) for line in text.splitlines())
+
+
+def paragraphs(text: str) -> str:
+    """Like `lines`, but without blank lines and after a few lines cut off, so that a short text cannot fill a page."""
+    kept = [line for line in text.splitlines() if line.strip()]
+    return lines("\n".join(kept[:_MAX_PARAGRAPHS])) + (" …" if len(kept) > _MAX_PARAGRAPHS else "")
 
 
 def verbatim(text: str) -> str:
@@ -79,6 +86,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "number": number,
     "plural": plural,
     "lines": lines,
+    "paragraphs": paragraphs,
     "pieces": pieces,
     "printable": printable,
     "isolated": isolated,
@@ -112,6 +120,8 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "task_note": task_note,
     "error_line": error_line,
     "headline": headline,
+    "folded": tracebacks.folded,
+    "usage_summary": workflows.usage_summary,
     "step_note": workflows.step_note,
     "children_summary": workflows.children_summary,
     "value_contents": value_contents,

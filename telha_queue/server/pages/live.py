@@ -10,7 +10,7 @@ from starlette.concurrency import run_in_threadpool
 
 from telha_queue.errors import JobError, UnsupportedByEngine
 from telha_queue.facade.hints import HintedPauses
-from telha_queue.job import JobRecord
+from telha_queue.job import JobRecord, JobState
 from telha_queue.output import last_position
 from telha_queue.render import parse, waiting, workers, workflows
 from telha_queue.server.pages.context import PageContext
@@ -21,6 +21,8 @@ _KEEPALIVE_POLLS = 15
 
 live.js reconnects after 45 seconds without an event.
 """
+_AGE_PERIOD_US = 5_000_000
+"""How often a running workflow's page is refreshed. A step that hangs changes nothing but its age."""
 
 
 def fingerprint(ctx: PageContext) -> object:
@@ -33,7 +35,8 @@ def fingerprint(ctx: PageContext) -> object:
         if (reasons := waiting.reasons_of(ctx.session, job)) is not None:  # `waits_of` would read every dependency
             waits = reasons, ctx.session.paused(), workers.lacks_worker(ctx.session, job.scope, job.kind)
         unserved = _unserved_kinds(ctx, job) if has_related and reasons is not None else None
-        return job.key, job.value, waits, related, unserved, last_position(ctx.session, job)
+        period = ctx.session.now_us() // _AGE_PERIOD_US if has_related and job.state is JobState.LEASED else None
+        return job.key, job.value, waits, related, unserved, period, last_position(ctx.session, job)
     return ctx.counts.total, ctx.histories.backlog(ctx.scope)
 
 

@@ -63,6 +63,7 @@ GET_VIEWS: dict[str, tuple[Callable[[PageContext], ViewResult], tuple[str, ...]]
     "/jobs": (listing.job_list, ("state", "status", *FIELDS, "order", "after")),
     "/jobs/{job_id}": (jobs.show, ("dependencies_page", "dependents_after", *workflows.PARAMETERS)),
     "/jobs/{job_id}/steps/{number}/value": (workflows.download_value, ()),
+    "/jobs/{job_id}/steps/{number}/retry": (workflows.preview_retry, ()),
     "/jobs/{job_id}/copy": (copies.copy_form, ()),
     "/jobs/{job_id}/contents": (jobs.download, ("what",)),
     "/dead": (dead.dead_letters, (*FIELDS, "after", "page")),

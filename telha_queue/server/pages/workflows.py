@@ -7,19 +7,20 @@ from itertools import compress
 from typing import Any
 from uuid import uuid4
 
-from telha_queue.errors import InvalidArgument, JobNotFound
+from telha_queue.errors import InvalidArgument, InvalidTransition, JobNotFound
 from telha_queue.job import JobRecord, JobState
 from telha_queue.render import parse, waiting
 from telha_queue.render.workflows import MAX_STEP, PAGE_STEPS, StepStatus, WorkflowStatus
-from telha_queue.server.pages.context import ACTOR, Download, PageContext, Redirect
+from telha_queue.server.pages.context import ACTOR, Download, Page, PageContext, Redirect
 from telha_queue.server.pages.paging import page_of
 from telha_queue.server.pages.timeline import Segment, segments_of
 from telha_queue.workflows import retry_from, send_signal
-from telha_queue.workflows.status import count_enqueued, first_defer, read_children, read_status, read_value
+from telha_queue.workflows.status import count_enqueued, read_children, read_status, read_value
 
 PARAMETERS = ("steps_from", "gather", "children_from", "children_page", "sent")
 """The query parameters of the job's page that this module reads."""
 _PAGE_CHILDREN = 10
+_PREVIEWED_STEPS = 50
 
 
 def variables_of(ctx: PageContext, job: JobRecord) -> dict[str, Any]:
@@ -35,7 +36,6 @@ def variables_of(ctx: PageContext, job: JobRecord) -> dict[str, Any]:
     first = status.steps[0].number if status.steps else status.last_step + 1
     return {
         "workflow": status,
-        "defer_step": first_defer(ctx.session, job) if job.state is JobState.DEAD else None,
         "child_waits": _child_waits(ctx, job, status),
         "bars": _bars(status.steps),
         "earlier_step": max(first - PAGE_STEPS, 1) if first > 1 else None,
@@ -56,10 +56,25 @@ def signal(ctx: PageContext) -> Redirect:
     return Redirect(ctx.link(f"/jobs/{job.job_id}", sent=sent.job_id))
 
 
+def preview_retry(ctx: PageContext) -> Page:
+    """List the steps that a retry from a step would run again, and ask for confirmation."""
+    job, number = ctx.job(), ctx.integer("number") or 0
+    ctx.session.principal.require_operation("retry")
+    if job.state is not JobState.DEAD:
+        raise InvalidTransition(job.job_id, verb="retry", state=job.state)
+    status = read_status(ctx.session, job, number, _PREVIEWED_STEPS)
+    steps = status.steps if status else []
+    if not steps or steps[0].number != number or not steps[0].may_run_again:
+        raise InvalidArgument(f"job {job.job_id} cannot be retried from step {number}; choose a step on its page")
+    return Page("retry_step.html", {"job": job, "workflow": status})
+
+
 def retry_from_step(ctx: PageContext) -> Redirect:
     """Requeue a dead workflow, so that a step and all later ones run again."""
     job_id, number = parse.job_id_of(ctx.param("job_id")), ctx.integer("number") or 0
     scope = ctx.session.scope_of_job(job_id)
+    if ctx.integer("generation") is not None and ctx.integer("generation") != ctx.job().lease_generation:
+        raise InvalidArgument(f"job {job_id} has run again since its steps were listed; return to its page")
     return Redirect(ctx.job_link(retry_from(ctx.session, scope, job_id, number, actor=ACTOR)))
 
 
