@@ -17,6 +17,7 @@ from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
 from telha_queue.testing import ManualClock, memory_queue
 from tests.output_rows import store_output
+from tests.pages.agents import Support
 from tests.pages.browsers import chromium
 from tests.pages.workload import ACME, WORKERS, Workload
 from tests.sample_workflow import Ingest
@@ -54,6 +55,8 @@ def main() -> None:
             queue.announce_worker(None, None, worker_id=WORKERS[0], started_at=clock())
             save(browser, "workflow", f"{listener.address}/jobs/{workflow.job_id}", "light", "section:has(#signals)")
             save(browser, "output", f"{listener.address}/jobs/{answer(queue, clock).job_id}", "light", "[data-output]")
+            agent = Support(queue, clock).dead()
+            save(browser, "agent", f"{listener.address}/jobs/{agent.job_id}", "light", "section:has(#steps)")
 
 
 def answer(queue: Queue, clock: ManualClock) -> JobRecord:
