@@ -19,9 +19,9 @@ from libcpp.atomic cimport atomic
 from libcpp.string cimport string
 
 from python.packed cimport Input, decode_cached, is_plain, put_record, put_u32, read_bytes, read_record, read_u32
+from python.reply_area cimport AREA_BYTES, AreaReader
 from python.sockets cimport (
-    MSG_DONTWAIT, MSG_PEEK, POLLIN, POLLOUT, begin_spin, file_id, keeps_spinning, poll, pollfd, receive_some, recv,
-    send_some,
+    MSG_DONTWAIT, MSG_PEEK, POLLIN, POLLOUT, begin_spin, file_id, keeps_spinning, poll, pollfd, recv, send_some,
 )
 from python.values cimport checked_utf8
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
@@ -99,7 +99,7 @@ cdef class Channel:
         self.is_usable = False
         size = self._read_frame()
         try:
-            is_ok, result = _decode(self._reply.data() + HEADER_BYTES, size - HEADER_BYTES, self.source, True)
+            is_ok, result = _decode(self._reply.data() + HEADER_BYTES, size - HEADER_BYTES, self.source, &self._area)
         except (TypeError, ValueError) as error:
             raise ConnectionError(f"the owner sent a malformed reply: {error}") from None
         if self._reply.size() > READ_BYTES:
@@ -154,7 +154,8 @@ cdef class Channel:
                 self._reply.resize(size + _grow_for_reply(&self._reply, expected))
             # A blocking recv would also be woken, in vain, when the owner reads the request.
             self._wait_for(POLLIN)
-            count = receive_some(self._verified_descriptor(EBADF), &self._reply[size], self._reply.size() - size)
+            descriptor = self._verified_descriptor(EBADF)
+            count = self._area.receive_some(descriptor, &self._reply[size], self._reply.size() - size)
             size += _transferred(count)
             expected = frame_bytes(self._reply.data(), size)
         return size
@@ -238,7 +239,7 @@ def encode(value):
 
 def decode(bytes data not None, source=None):
     """Reverse `encode`, with the checks that apply to a request. Raises ValueError, TypeError or CorruptRecord."""
-    return _decode(PyBytes_AS_STRING(data), <size_t>PyBytes_GET_SIZE(data), source, False)
+    return _decode(PyBytes_AS_STRING(data), <size_t>PyBytes_GET_SIZE(data), source, NULL)
 
 
 def unloaded_payloads(list jobs not None, uint64_t max_bytes):
@@ -294,7 +295,7 @@ cdef str read_method(const char* frame, size_t size, Bytes* name, Input* rest):
 
 cdef object read_request(const char* frame, size_t size):
     """Decode a complete, untrusted frame."""
-    return _decode(frame + HEADER_BYTES, size - HEADER_BYTES, None, False)
+    return _decode(frame + HEADER_BYTES, size - HEADER_BYTES, None, NULL)
 
 
 cdef void recycle(string* buffer, size_t kept_bytes) noexcept:
@@ -465,12 +466,13 @@ cdef int _put_plain_job(string* out, NewJob job) except -1:
 # Decoding.
 
 
-cdef object _decode(const char* data, size_t size, source, bint is_trusted):
+cdef object _decode(const char* data, size_t size, source, AreaReader* area):
+    """Decode a reply, which is trusted, with the area of its connection, or a request with NULL."""
     cdef _Reader reader = _Reader.__new__(_Reader)
     reader.rest.pos, reader.rest.end = data, data + size
     reader.source = source
-    reader.is_trusted = is_trusted
-    reader.values_left = size if is_trusted else <size_t>MAX_REQUEST_VALUES
+    reader.area = area
+    reader.values_left = size if area != NULL else <size_t>MAX_REQUEST_VALUES
     value = reader.value(0)
     if reader.rest.pos != reader.rest.end:
         raise ValueError("unexpected bytes follow the value")
@@ -485,7 +487,8 @@ cdef class _Reader:
     cdef Input last_name_bytes
     cdef str last_name
     cdef object source
-    cdef bint is_trusted
+    cdef AreaReader* area
+    cdef size_t area_offset
     cdef size_t values_left
 
     cdef object value(self, int depth):
@@ -507,7 +510,7 @@ cdef class _Reader:
             memcpy(&real, read_bytes(&self.rest, sizeof(real)), sizeof(real))
             return real
         if tag == c"R":
-            return read_record(&self.rest, self.source, self.is_trusted)
+            return read_record(&self.rest, self.source, self.area != NULL)
         if tag == c"L":
             return self.token()
         if tag == c"J" or tag == c"G" or tag == c"C":
@@ -515,6 +518,8 @@ cdef class _Reader:
         size = read_u32(&self.rest)
         if tag == c"b":
             return self.take(size)
+        if tag == c"m" and self.area != NULL:
+            return self.take_from_area(size)
         if tag == c"s":
             return PyUnicode_DecodeUTF8(read_bytes(&self.rest, size), size, "surrogatepass")
         if tag == c"(":
@@ -551,6 +556,14 @@ cdef class _Reader:
 
     cdef bytes take(self, uint32_t size):
         return PyBytes_FromStringAndSize(read_bytes(&self.rest, size), size)
+
+    cdef bytes take_from_area(self, uint32_t size):
+        """Return None if this process has not mapped the area."""
+        cdef const char* memory = self.area.data()
+        if size > AREA_BYTES - self.area_offset:
+            raise ValueError("a value ends beyond the area")
+        self.area_offset += size
+        return None if memory == NULL else PyBytes_FromStringAndSize(memory + self.area_offset - size, size)
 
     cdef str name(self):
         cdef uint32_t size = read_u32(&self.rest)

@@ -4,6 +4,7 @@ cimport cython
 from libcpp.string cimport string
 
 from python.packed cimport Input
+from python.reply_area cimport AreaReader
 from python.sockets cimport FileId, Spin
 from record.record cimport Bytes
 
@@ -28,6 +29,7 @@ cdef class Channel:
     cdef Spin _spin
     cdef string _request
     cdef string _reply  # its size is the capacity for reading
+    cdef AreaReader _area  # not unmapped by `close`, which may interrupt a call that is reading it
     cdef object __weakref__
 
     cpdef call(self, str method, tuple args, tuple call_id=*)

@@ -22,6 +22,7 @@ class Route:
         function: Callable[..., object] | None,
         is_inline: bool,
         has_large_reply: bool = False,
+        uses_area: bool = False,
     ) -> None: ...
     @property
     def name(self) -> str: ...

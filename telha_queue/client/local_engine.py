@@ -31,7 +31,7 @@ from telha_queue.errors import InvalidArgument, JobError
 from telha_queue.facade.tickets import pack_ticket
 from telha_queue.job import JobRecord
 from telha_queue.model.transitions import Command, Operation
-from telha_queue.shared.payloads import preload
+from telha_queue.shared.payloads import Preloader
 from telha_queue.shared.protocol import encode_terms
 from telha_queue.shared.update_calls import transact_call, update_call, update_many_call
 from telha_queue.wire.features import FENCE_FEATURE
@@ -70,6 +70,7 @@ class LocalEngine(ServerEngine):
         super().__init__(transport)
         self._channels = ChannelPool(transport, self)
         self._call = partial(transport.in_flight.run, self._channels.try_call)
+        self._preloader = Preloader(self._call)
 
     load_payload = _forwarded_read("load_payload")
     key_owners = _forwarded_read("key_owners")
@@ -161,7 +162,7 @@ class LocalEngine(ServerEngine):
     def _receive_leases(self, jobs: JobRecords) -> JobRecords:
         """Also load large payloads, as the RPCs do, so that a handler can read them while the server is down."""
         super()._receive_leases(jobs)
-        preload(self._call, jobs, MAX_LEASE_BYTES)
+        self._preloader.load(jobs, MAX_LEASE_BYTES, self.transport.greeting.shared_instance)
         try:
             for job in jobs:  # those that remain if the server is older, or has no shared-mode socket
                 if job.payload_bytes > MAX_INLINE_BYTES:

@@ -103,6 +103,7 @@ CASES = {
 OWNER_CASES = {
     "finished_among": ("dead", lambda job: [job.key] * MANY),
     "load_payloads": ("leased", lambda job: [job.job_id.bytes] * MANY),
+    "map_payloads": ("leased", lambda job: [job.job_id.bytes] * MANY),
     "renew": ("leased", lambda job: renewal(job) * MANY),
 }
 """The methods that only a directory's owner has."""
