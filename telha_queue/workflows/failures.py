@@ -209,7 +209,8 @@ def rebuild_error(description: dict[str, Any]) -> Exception:
 
 def _instantiate(cls: Any, message: str, state: dict[str, Any], members: list[Exception]) -> Exception:
     base = cls
-    while not isinstance(base.__new__, BuiltinFunctionType):
+    # `__base__` has the memory layout. With two built-in bases, the inherited `__new__` can be that of the other.
+    while not isinstance(vars(base).get("__new__"), BuiltinFunctionType):
         base = base.__base__
     error: Exception = base.__new__(cls, *((state.get("message", message), members) if members else ()))
     for name, value in (state if members else {"args": (message,)} | state).items():

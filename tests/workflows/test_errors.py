@@ -46,6 +46,10 @@ class FrozenError(Exception):
     code: int
 
 
+class LateError(RuntimeError, TimeoutError):
+    """Its first base does not have its memory layout."""
+
+
 class EmptyError(Exception):
     def __len__(self):
         return 0
@@ -133,6 +137,7 @@ def test_only_the_first_run_has_an_attribute_that_cannot_be_stored(queue, clock)
         CalledProcessError(3, ["convert", "a"], b"\xff"),
         UnicodeDecodeError("utf-8", b"\xff", 0, 1, "invalid start byte"),
         KeyError(("sku", 1)),
+        LateError("too late"),
         ExceptionGroup("many", [*map(KeyError, range(20)), ExceptionGroup("inner", [FrozenError(1)])]),
     ],
 )
