@@ -9,7 +9,7 @@ from pydantic_ai import durable_exec as engine
 from telha_queue.contrib.pydantic_ai.toolsets import FORWARDER_ID
 from telha_queue.workflows.remedies import Remedies
 
-_LIMIT_CALLS = "set timeouts on the model and the tools, or run the whole agent in one flow.step"
+_LIMIT_CALLS = "set timeouts on the model and the tools, or catch the timeout inside one flow.step that runs the agent"
 
 
 def opt_out_of(operation_id: engine.DurableOperationId) -> str | None:
@@ -34,10 +34,12 @@ def remedies_for(*, is_tool: bool, opt_out: str | None, has_deadline: bool) -> R
         cancelled = f"a workflow cannot continue after the run's timeout= has cancelled a step, so {_LIMIT_CALLS}"
         other_path = f"A resumed run does not stop where its timeout= has stopped it before, so {_LIMIT_CALLS}"
     else:
-        cancelled = f"a workflow cannot continue after a step of an agent is cancelled, so {_LIMIT_CALLS}"
+        cancelled = or_opt_out(
+            f"a workflow cannot continue after a step of an agent is cancelled, so {_LIMIT_CALLS}", opt_out
+        )
         other_path = (
-            "If the run depends on state that a tool changes, such as deps, give that tool durable=False, "
-            "or for a toolset that was added later use TelhaDurability(all_toolsets=False)"
+            "If its prompt has changed, restore that. If the run depends on state that a tool changes, such as deps, "
+            "give that tool durable=False, or for a toolset added later use TelhaDurability(all_toolsets=False)"
         )
     too_large = "store it elsewhere and return a reference, or raise that limit" if is_tool else "raise that limit"
     return Remedies(

@@ -112,6 +112,18 @@ def test_uncaught_final_error_is_not_retried(queue, name):
     assert type(FINAL[name]()).__name__ in record.last_error.splitlines()[0]
 
 
+def test_agents_of_parallel_tools_share_a_usage_limit(queue):
+    script = Script("a", "a")
+    delegate = script.agent(Counted("a").tool, name="delegate")
+
+    async def ask(ctx: RunContext) -> str:
+        return (await delegate.run("go", usage=ctx.usage, usage_limits=UsageLimits(request_limit=5))).output
+
+    record = Run(queue, answering(Script("ask ask ask ask ask ask").agent(ask))).run()
+    assert "UsageLimitExceeded" in record.last_error
+    assert script.requests <= 4
+
+
 def test_usage_limit_is_not_retried(queue):
     workflow = answering(Script("a", "a").agent(Counted("a").tool), usage_limits=UsageLimits(request_limit=1))
     record = Run(queue, workflow).run()

@@ -1,6 +1,7 @@
 """How a tool of a late toolset leaves its step, and what the user is told about a tool that cannot be one."""
 
 from dataclasses import dataclass, field, replace
+from types import SimpleNamespace
 
 import pytest
 from pydantic_ai import Agent, FunctionToolset, RunContext, Tool, WrapperToolset
@@ -98,6 +99,18 @@ def test_tool_that_changes_deps_needs_the_opt_out(queue, caplog, durable, items,
 
     assert finish(Run(queue, workflow)) == items
     assert ["deps changed" in each and "durable=False" in each for each in caplog.messages] == [True] * warnings
+
+
+def test_change_to_deps_of_a_plain_class_causes_a_warning(queue, caplog):
+    async def act(ctx: RunContext, how: str) -> str:
+        ctx.deps.items.append(how)
+        return how
+
+    async def workflow(_flow):
+        await runner("run", calling(["a"], []), act)("go", deps=SimpleNamespace(items=[]))
+
+    Run(queue, workflow).result()
+    assert ["deps changed" in each for each in caplog.messages] == [True]
 
 
 def test_tool_that_only_reads_deps_causes_no_warning(queue, caplog):
