@@ -35,11 +35,16 @@ def parse_arguments(parser: argparse.ArgumentParser, parts: Iterable[str] = ()) 
     return arguments
 
 
+def record_conditions(*software: str) -> Data:
+    """Return the conditions of a run on both engines. See `record_run`."""
+    return record_run(", ".join([ROCKSDB, *software, f"PostgreSQL {PostgreSQL().version()}"]))
+
+
 def conclude(
     name: str, results: Data, tables: Callable[[Data], list[str]], arguments: argparse.Namespace, *software: str
 ) -> int:
     """End a benchmark that has its own tables: publish a full run, print them and return the exit code."""
-    results["run"] = record_run(", ".join([ROCKSDB, *software, f"PostgreSQL {PostgreSQL().version()}"]))
+    results["run"] = record_conditions(*software)
     if not (arguments.quick or arguments.only):
         report.publish(name, results)
     print(paragraphs(tables(results)))

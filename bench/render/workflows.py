@@ -7,7 +7,7 @@ from statistics import median
 
 from bench.published import Data, unpack
 from bench.render import measurements, text
-from bench.workflows import DELAYS, WORKLOADS
+from bench.workflows import DELAYS, IN_WORKER, WORKLOADS
 
 Rounds = dict[str, list[dict[str, float]]]
 """Each system's rounds on one store. A round maps workloads to figures."""
@@ -15,12 +15,19 @@ Rounds = dict[str, list[dict[str, float]]]
 
 def tables(results: Data) -> list[str]:
     blocks = [_comparison(store, rounds) for store, rounds in results.get("rounds", {}).items() if rounds]
-    blocks += text.failures(results)
-    if skipped := results.get("skipped"):
-        blocks.append(f"Not installed, and so not measured: {text.join(skipped)}.")
+    blocks += _omissions(results)
     if rows := unpack(results):
         blocks.append(measurements.table(rows))
     return [*blocks, f"Measured at {text.conditions(results['run'])}."]
+
+
+def delay_tables(results: Data | None) -> list[str]:
+    if results is None:
+        return ['There are no results yet; `make bench-workflows ARGS="--delays"` measures them.']
+    blocks = [_delays(store, setups) for store, setups in results["rounds"].items() if any(setups.values())]
+    if results["first_word"]:
+        blocks.append(_first_word(results["first_word"]))
+    return [*blocks, *_omissions(results), f"Measured at {text.conditions(results['run'])}."]
 
 
 def against_fastest(rounds: Rounds, workload: str, ours: Iterable[str]) -> list[str]:
@@ -28,6 +35,42 @@ def against_fastest(rounds: Rounds, workload: str, ours: Iterable[str]) -> list[
     cells = _column(workload, rounds)
     peer = _fastest_peer(workload, _medians(workload, rounds))
     return [*(cells.get(system, "") for system in ours), f"{cells[peer]} ({peer})" if peer else ""]
+
+
+def _omissions(results: Data) -> list[str]:
+    blocks = text.failures(results)
+    if skipped := results.get("skipped"):
+        blocks.append(f"Not installed, and so not measured: {text.join(skipped)}.")
+    return blocks
+
+
+def _delays(store: str, setups: dict[str, Rounds]) -> str:
+    """Our row comes first, and each peer's cells say how many times as fast we are."""
+    ours = next((name for name in setups[IN_WORKER] if name.startswith(text.SUBJECT)), None)
+
+    def cell(setup: str, system: str, workload: str) -> str:
+        delay_ms = _medians(workload, setups[setup])[system]
+        if ours in (None, system):
+            return text.number(delay_ms)
+        ratio = delay_ms / _medians(workload, setups[IN_WORKER])[ours]
+        verdict = text.verdict(ratio).replace("**slower**", f"**{text.SUBJECT} is slower**")
+        return f"{text.number(delay_ms)} ({ratio:.2f}x){verdict}"
+
+    rows = (
+        [system, setup, *(cell(setup, system, workload) for workload in DELAYS)]
+        for setup, rounds in setups.items()
+        for system in rounds
+    )
+    return text.table([store, "workflow runs in", *(f"`{workload}`, ms" for workload in DELAYS)], *rows)
+
+
+def _first_word(by_store: dict[str, list[dict[str, dict[str, float]]]]) -> str:
+    rows = []
+    for store, rounds in by_store.items():
+        for kind in rounds[0]:
+            line_ms, word_ms = (median(each[kind][figure] for each in rounds) for figure in ("line", "word"))
+            rows.append([f"{store}, {kind}", text.number(line_ms), text.number(word_ms), f"{word_ms / line_ms:.2f}"])
+    return text.table([f"{text.SUBJECT}, after a signal", "next line, ms", "first word, ms", "word over line"], *rows)
 
 
 def _comparison(store: str, rounds: Rounds) -> str:

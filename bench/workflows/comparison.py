@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -13,7 +13,7 @@ from bench.peers.server import read_version
 from bench.programs import Programs
 from bench.published import Data
 from bench.turns import log, take_turns
-from bench.workflows.systems import SYSTEMS, measure
+from bench.workflows.systems import SYSTEMS, System, measure
 
 ROUNDS = 3
 
@@ -22,16 +22,12 @@ def run(
     engines: Sequence[str], names: Sequence[str], workloads: Sequence[str], options: Options, peers_python: str
 ) -> Data:
     """Return the rounds by store and system, the failed turns, the skipped peers and the others' versions."""
-    selected = [
-        name
+    selected = {
+        name: system
         for name, system in SYSTEMS.items()
         if name in names and set(system.stores) & set(engines) and set(system.workloads) & set(workloads)
-    ]
-    installed, software = find_installed(selected, options, peers_python)
-    if any(SYSTEMS[name].is_peer for name in installed) and not options.quick:
-        interpreters = probe_interpreters(options, peers_python, packages=())
-        check_interpreters(interpreters)
-        software.append(f"Python {interpreters['peers']['version']} for the other engines")
+    }
+    installed, notes = find_comparable(selected, options, peers_python)
     cases = {engine: [name for name in installed if engine in SYSTEMS[name].stores] for engine in engines}
     turn = partial(measure, workloads=workloads, options=options, peers_python=peers_python)
     results, failures = take_turns(
@@ -42,19 +38,28 @@ def run(
             engine: {SYSTEMS[name].label: rounds for name, rounds in each.items()} for engine, each in results.items()
         },
         "failures": failures,
-        "skipped": [SYSTEMS[name].label for name in selected if name not in installed],
-        "software": software,
+        **notes,
     }
 
 
-def find_installed(names: Sequence[str], options: Options, peers_python: str) -> tuple[list[str], list[str]]:
+def find_comparable(systems: Mapping[str, System], options: Options, peers_python: str) -> tuple[list[str], Data]:
+    """Return the systems that can run, and the results `skipped` and `software`. Checks the peers' interpreter."""
+    installed, software = find_installed(systems, options, peers_python)
+    if any(systems[name].is_peer for name in installed) and not options.quick:
+        interpreters = probe_interpreters(options, peers_python, packages=())
+        check_interpreters(interpreters)
+        software.append(f"Python {interpreters['peers']['version']} for the other engines")
+    skipped = [system.label for name, system in systems.items() if name not in installed]
+    return installed, {"skipped": [*dict.fromkeys(skipped)], "software": [*dict.fromkeys(software)]}
+
+
+def find_installed(systems: Mapping[str, System], options: Options, peers_python: str) -> tuple[list[str], list[str]]:
     """Return the systems that can run, and the versions of their software. Logs what each other system lacks."""
-    packages = " ".join(package for name in names for package in SYSTEMS[name].packages)
+    packages = " ".join(package for system in systems.values() for package in system.packages)
     with scratch_directory(options.folder) as directory:
         versions = Programs(directory, python=peers_python).call(f"bench.workflows.installed {packages}")
     installed, software = [], []
-    for name in names:
-        system = SYSTEMS[name]
+    for name, system in systems.items():
         required = list(system.packages)
         if system.program:
             required.append(system.program)

@@ -14,7 +14,7 @@ from bench.peers.server import unused_port
 from bench.programs import Programs
 from bench.render.text import SUBJECT
 from bench.workflows import WORKLOADS
-from bench.workflows.apps import WAIT_SECS
+from bench.workflows.apps import WAIT_SECS, WORKER_READY
 from bench.workflows.driver import SOCKET_NAME, Channel
 from bench.workflows.stores import DIRECTORY, POSTGRES, empty_store
 from bench.workflows.workloads import QUICK, Size
@@ -39,6 +39,8 @@ class System(NamedTuple):
     program: str = ""
     """A program that it needs beside the peers' interpreter."""
     workloads: tuple[str, ...] = WORKLOADS
+    poll_secs: float = 0.25
+    """The range of the pauses before idle samples. It is a whole polling interval of the system's worker, if any."""
 
     @property
     def is_peer(self) -> bool:
@@ -70,11 +72,30 @@ SYSTEMS = {
     "absurd": System("Absurd", "absurd", (POSTGRES,), clients=4, packages=("absurd-sdk", "absurdctl")),
 }
 """An application that serves several systems finds this key in BENCH_VARIANT."""
+WITH_WORKERS = {
+    "unhinged-worker": SYSTEMS["unhinged"]._replace(servers=("{app}",)),
+    "dbos-worker": SYSTEMS["dbos"]._replace(servers=("{app}",), poll_secs=1),
+    "absurd-worker": SYSTEMS["absurd"]._replace(servers=("{app}",)),
+}
+"""The second set-up of the peers that otherwise run workflows in their clients."""
 
 
 def measure(engine: str, name: str, workloads: Sequence[str], options: Options, peers_python: str) -> dict[str, float]:
     """Return the figure of each of these workloads that the system runs."""
     system, size = SYSTEMS[name], QUICK if options.quick else Size()
+    with started(engine, name, system, options, peers_python) as drivers:
+        for workload, secs in WARM_UP_SECS.items():
+            run_workload(drivers, workload, size._replace(secs=min(secs, size.secs)))
+        return {each: round(run_workload(drivers, each, size), 3) for each in system.workloads if each in workloads}
+
+
+@contextmanager
+def started(engine: str, name: str, system: System, options: Options, peers_python: str) -> Iterator[list[Channel]]:
+    """Start a system on a new store, and yield the connections to its clients."""
+
+    def is_ready() -> bool:
+        return name not in WITH_WORKERS or (store.directory / WORKER_READY).exists()
+
     with empty_store(engine, options, POSTGRES_SETTINGS) as store, ExitStack() as stack:
         if engine == DIRECTORY and not system.is_peer:
             stack.enter_context(open_shared(store.location, "sync"))
@@ -86,11 +107,8 @@ def measure(engine: str, name: str, workloads: Sequence[str], options: Options, 
             variant=name,
             port=str(unused_port()),
         )
-        stack.enter_context(programs.running(*system.servers, kills=system.is_peer))
-        drivers = stack.enter_context(_drivers(programs, store.directory, system.clients))
-        for workload, secs in WARM_UP_SECS.items():
-            _run(drivers, workload, size._replace(secs=min(secs, size.secs)))
-        return {each: round(_run(drivers, each, size), 3) for each in system.workloads if each in workloads}
+        stack.enter_context(programs.running(*system.servers, is_ready=is_ready, kills=system.is_peer))
+        yield stack.enter_context(_drivers(programs, store.directory, system.clients))
 
 
 @contextmanager
@@ -107,7 +125,8 @@ def _drivers(programs: Programs, directory: Path, count: int) -> Iterator[list[C
         yield channels
 
 
-def _run(drivers: list[Channel], workload: str, size: Size) -> float:
+def run_workload(drivers: list[Channel], workload: str, size: Size) -> float:
+    """Return a workload's figure."""
     active = drivers if workload in CONCURRENT_WORKLOADS else drivers[:1]
     for driver in active:
         driver.send([workload, size])

@@ -1,9 +1,10 @@
-"""The six workloads, as one client runs them. Each checks every result, and returns a rate or a delay."""
+"""The workloads, as one client runs them. Each checks every result, and returns a rate or a delay."""
 
 from __future__ import annotations
 
+import threading
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from statistics import median
 from time import perf_counter
 from typing import Any, NamedTuple
@@ -20,9 +21,12 @@ class Size(NamedTuple):
     signals: int = 40
     agent_steps: int = 2000
     chat_steps: int = 200
+    idle_samples: int = 7
+    pause_secs: float = 0
+    """The pauses before the idle samples are spread evenly up to this time."""
 
 
-QUICK = Size(secs=0.01, signals=2, agent_steps=40, chat_steps=20)
+QUICK = Size(secs=0.01, signals=2, agent_steps=40, chat_steps=20, idle_samples=1)
 
 
 def steps(client: Client, size: Size) -> float:
@@ -47,15 +51,19 @@ def latency(client: Client, size: Size) -> float:
 
 
 def signal(client: Client, size: Size) -> float:
-    handles = [client.start("signal", number) for number in range(size.signals)]
-    client.settle(len(handles))
+    return _signal_ms(client, [0] * size.signals)
+
+
+def idle_latency(client: Client, size: Size) -> float:
     delays = []
-    for number, handle in enumerate(handles):
-        started = perf_counter()
-        client.signal(handle, SIGNAL_VALUE)
-        _check(client.result(handle), number + SIGNAL_VALUE)
-        delays.append(perf_counter() - started)
+    for pause_secs in _pauses_secs(size):
+        _pause(pause_secs)
+        delays.append(_call_secs(client, "steps", 1, 1 + bodies.STEPS))
     return 1000 * median(delays)
+
+
+def idle_signal(client: Client, size: Size) -> float:
+    return _signal_ms(client, _pauses_secs(size))
 
 
 def agent(client: Client, size: Size) -> float:
@@ -66,7 +74,30 @@ def chat(client: Client, size: Size) -> float:
     return _step_rate(client, "chat", size.chat_steps, bodies.CHAT_STEPS_PER_SLEEP)
 
 
-BY_NAME = {each.__name__: each for each in (steps, children, latency, signal, agent, chat)}
+BY_NAME = {each.__name__: each for each in (steps, children, latency, signal, idle_latency, idle_signal, agent, chat)}
+
+
+def _pauses_secs(size: Size) -> list[float]:
+    """Without these, each call would follow the previous one's result, and meet the same phase of a worker's polls."""
+    return [(number + 0.5) / size.idle_samples * size.pause_secs for number in range(size.idle_samples)]
+
+
+def _pause(secs: float) -> None:
+    threading.Event().wait(secs)  # `bench.load.pause` needs telha-queue, which the peers' interpreter may lack
+
+
+def _signal_ms(client: Client, pauses_secs: Sequence[float]) -> float:
+    """Signal one waiting workflow after each pause, and return the median time to its result."""
+    handles = [client.start("signal", number) for number in range(len(pauses_secs))]
+    client.settle(len(handles))
+    delays = []
+    for number, handle in enumerate(handles):
+        _pause(pauses_secs[number])
+        started = perf_counter()
+        client.signal(handle, SIGNAL_VALUE)
+        _check(client.result(handle), number + SIGNAL_VALUE)
+        delays.append(perf_counter() - started)
+    return 1000 * median(delays)
 
 
 def _workflow_rate(

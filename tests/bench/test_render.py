@@ -171,6 +171,23 @@ def test_workflows_are_rendered_against_the_fastest_peer_of_each_workload(result
     assert "results/workflows.md) | 9.8.7 |" in words(published.PAGE)
 
 
+def test_delays_are_rendered_for_both_setups_and_keep_the_other_results(results):
+    def rounds(*delays_ms):
+        return [{"latency": each, "signal": 10} for each in delays_ms]
+
+    before = published.read("workflows")
+    setups = {"a worker": {"telha-queue, `def`": rounds(1, 8, 90), "a": rounds(160)}, "the caller": {"a": rounds(2)}}
+    first_word = {"directory": [{"suspended": {"line": 5, "word": each}} for each in (9, 12, 300)]}
+    delays = {"rounds": {"directory": setups}, "first_word": first_word, "skipped": ["c"], "run": RUN}
+    report.publish("workflows", {"delays": delays})
+    page = words(results / "workflows.md")
+    assert "`def` | a worker | 8.00 | 10.00 | | a | a worker | 160 (20.00x) | 10.00 (1.00x), level |" in page
+    assert "| a | the caller | 2.00 (0.25x), **telha-queue is slower** |" in page
+    assert "| directory, suspended | 5.00 | 12.00 | 2.40 |" in page
+    assert "not measured: c. Measured at version 9.8.7" in page
+    assert published.read("workflows") == before | {"delays": delays}
+
+
 def test_partial_run_keeps_other_rows_and_records_its_own_conditions(results):
     before = published.read("embedded")
     assert publish("embedded", [Measurement("new", 2)], "wakeup", RUN | {"other_load": 1}) == 0

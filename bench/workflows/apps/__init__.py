@@ -2,8 +2,12 @@
 
 Each defines the workflows `steps`, `children`, `signal`, `agent` and `chat`, which take one integer, and a function
 `connect` that returns a `Client`. Clients connect one at a time, so the first can create a schema.
+
+A peer that can run workflows in its client also has a second set-up. Its module then runs as the worker, which creates
+the schema and the file `WORKER_READY`.
 """
 
+import os
 import threading
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping
@@ -14,6 +18,7 @@ from bench.peers.protocol import expect
 SIGNAL = "go"
 WAIT_SECS = 120
 SETTLE_SECS = 1
+WORKER_READY = "worker.ready"
 DURABLE_POSTGRES = {"SHOW fsync": "on", "SHOW synchronous_commit": "on"}
 
 
@@ -37,6 +42,11 @@ class Client(ABC):
     def settle(self, workflows: int) -> None:
         """Let the workflows that have just been started reach their wait."""
         threading.Event().wait(SETTLE_SECS)
+
+
+def has_worker() -> bool:
+    """Return whether this process belongs to a peer's set-up with its own worker."""
+    return os.environ["BENCH_VARIANT"].endswith("-worker")
 
 
 def check_durability(execute: Callable[[str], Any], settings: Mapping[str, object] = DURABLE_POSTGRES) -> None:

@@ -1,15 +1,16 @@
 """Absurd, and unhinged, which has the same API on SQLite.
 
-Their workers and their waits for a result poll. A client therefore runs the tasks itself while it waits.
+Their workers and their waits for a result poll. In their fastest use, a client runs the tasks itself while it waits.
 """
 
 import os
 from collections.abc import Callable
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from bench.workflows import bodies
-from bench.workflows.apps import SIGNAL, Client, check_durability
+from bench.workflows.apps import SIGNAL, WAIT_SECS, WORKER_READY, Client, check_durability, has_worker
 
 WORKFLOW_BATCH = 4
 DURABLE_SQLITE = {"PRAGMA synchronous": 2}  # FULL: an fsync per commit
@@ -48,10 +49,10 @@ def _step(context: Any, function: Callable[[Any], Any], argument: Any) -> Any:
 
 
 class QueueClient(Client):
-    """Starts and runs the tasks of one queue."""
+    """Starts the tasks of one queue, and leaves them to a worker."""
 
-    def __init__(self, queue: Any, batch_size: int, **tasks: Callable[[int, Any], Any]) -> None:
-        self._queue, self._batch_size = queue, batch_size
+    def __init__(self, queue: Any, **tasks: Callable[[int, Any], Any]) -> None:
+        self._queue = queue
         for name, task in tasks.items():
             queue.register_task(name)(task)
 
@@ -59,22 +60,40 @@ class QueueClient(Client):
         return str(self._queue.spawn(workflow, argument)["task_id"])
 
     def result(self, handle: str) -> Any:
-        while (result := self._queue.fetch_task_result(handle).result) is None:
-            self._queue.work_batch(batch_size=self._batch_size)
-        return result
+        return self._queue.await_task_result(handle, timeout=WAIT_SECS).result
 
     def signal(self, handle: str, value: int) -> None:
         self._queue.emit_event(f"{SIGNAL} {handle}", value)
+
+    def work(self) -> None:
+        """Run the queue's worker with its default settings, forever."""
+        Path(WORKER_READY).touch()
+        self._queue.start_worker()
+
+
+class WorkingClient(QueueClient):
+    """Runs the tasks itself."""
+
+    def __init__(self, queue: Any, batch_size: int, **tasks: Callable[[int, Any], Any]) -> None:
+        super().__init__(queue, **tasks)
+        self._batch_size = batch_size
+
+    def result(self, handle: str) -> Any:
+        while (result := self._queue.fetch_task_result(handle).result) is None:
+            self._queue.work_batch(batch_size=self._batch_size)
+        return result
 
     def settle(self, workflows: int) -> None:
         self._queue.work_batch(batch_size=workflows)
 
 
-def connect() -> Client:
-    open_queue = _open_unhinged if os.environ["BENCH_VARIANT"] == "unhinged" else _open_absurd
+def connect() -> QueueClient:
+    open_queue = _open_unhinged if os.environ["BENCH_VARIANT"].startswith("unhinged") else _open_absurd
+    if has_worker():
+        return QueueClient(open_queue("workflows"), steps=steps, signal=signal)
     # Children have their own queue, so that a waiting parent does not run other parents.
-    parent = partial(children, QueueClient(open_queue("children"), bodies.CHILDREN, child=child))
-    return QueueClient(
+    parent = partial(children, WorkingClient(open_queue("children"), bodies.CHILDREN, child=child))
+    return WorkingClient(
         open_queue("workflows"), WORKFLOW_BATCH, steps=steps, children=parent, signal=signal, agent=agent, chat=chat
     )
 
@@ -99,3 +118,7 @@ def _open_unhinged(name: str) -> Any:
     queue = Unhinged(os.environ["BENCH_LOCATION"], queue_name=name)
     check_durability(queue.engine._conn.execute, DURABLE_SQLITE)
     return queue
+
+
+if __name__ == "__main__":
+    connect().work()
