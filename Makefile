@@ -178,7 +178,7 @@ bench-peers: rocksdb build .venv/.peers postgresql peer-servers ## Compare `Queu
 bench-tasks: rocksdb build ## Measure a worker's overhead and memory (4 minutes): make bench-tasks [ARGS=--smoke]
 bench-batching: rocksdb build .venv/.peers postgresql peer-servers ## Compare with other task queues (20 minutes): make bench-batching [ARGS=--quick]
 bench-features: rocksdb build postgresql ## Measure what each feature costs on each engine (11 minutes): make bench-features [ARGS=--quick]
-bench-workflows: rocksdb build .venv/.peers postgresql ## Compare workflows with four other engines (13 minutes): make bench-workflows [ARGS=--quick]
+bench-workflows: rocksdb build .venv/.peers postgresql ## Compare workflows with four other engines (18 minutes): make bench-workflows [ARGS=--quick]
 bench-output: rocksdb build postgresql ## Benchmark live output on both engines (1 minute): make bench-output [ARGS=--quick]
 bench-reaction: rocksdb build postgresql ## Time crash recovery and cancellation (3 minutes): make bench-reaction [ARGS=--quick]
 bench-postgres: build .venv/.peers postgresql ## Benchmark the PostgreSQL engine (3 minutes): make bench-postgres [ARGS=--quick]
