@@ -16,14 +16,13 @@ from functools import partial
 from typing import Any
 from weakref import WeakKeyDictionary, ref
 
-from pydantic_ai import AbstractToolset, RunUsage
+from pydantic_ai import AbstractToolset
 
 from telha_queue.contrib.pydantic_ai.errors import before_workflow_fails
 from telha_queue.contrib.pydantic_ai.prompts import Prompts
 from telha_queue.contrib.pydantic_ai.rejections import Rejections
 from telha_queue.contrib.pydantic_ai.run_ids import RunIds
 from telha_queue.contrib.pydantic_ai.stored import MODEL_REQUEST, StepKey, step_name
-from telha_queue.contrib.pydantic_ai.tool_effects import SharedUsage
 from telha_queue.errors import JobError
 from telha_queue.workflows import AsyncFlow, InvalidStep, current_flow
 from telha_queue.workflows.inputs import value_digest
@@ -65,13 +64,6 @@ class Run:
     """The turn and id of each tool call that has reached a toolset that the adapter knows."""
     rejections: Rejections = field(default_factory=Rejections)
     _counts: Counter[tuple[object, ...]] = field(default_factory=Counter)
-    _usage: SharedUsage | None = None
-
-    def share(self, usage: RunUsage) -> SharedUsage:
-        """Return one object for all tools, because the library reserves requests under a limit for each object."""
-        if self._usage is None or self._usage.original is not usage:
-            self._usage = SharedUsage.of(usage)
-        return self._usage
 
     def upcoming_key(self, label: str, turn: int, call_id: str | None) -> StepKey:
         """Return the key of the next operation with this description. A call id is unique only within its turn."""

@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import threading
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from copy import copy, deepcopy
+from copy import copy
+from decimal import Decimal
+from functools import cache
 from typing import Any
 
 from pydantic_ai import RequestUsage, RunContext, RunUsage
@@ -16,62 +20,70 @@ from telha_queue.workflows.values import fields_of
 
 _USAGE = "usage"
 
-_added: ContextVar[RunUsage] = ContextVar("telha_added_usage")
-"""What the running tool has added to its run's usage."""
+_recording: ContextVar[tuple[RunUsage | None, RunUsage]] = ContextVar("telha_recording_usage")
+"""The usage of the running tool's run, and what that tool has added to it."""
+_tool_counts: Counter[int] = Counter()
+"""By the id of a usage, how many running tools share it."""
+_lock = threading.Lock()
 
 
-class SharedUsage(RunUsage):
-    """A run's usage as its tools see it. It has the same fields, and also records which tool has added what.
+@cache
+def _recording_class(base: type[RunUsage]) -> type[RunUsage]:
+    """Return a subclass that also records which tool has added what. A copy of its instance has the base class."""
 
-    With a copy for each tool, the agents of parallel tools could together exceed a usage limit.
-    """
+    def added_to(usage: RunUsage) -> RunUsage:
+        recorded, added = _recording.get((None, usage))
+        return added if recorded is usage else RunUsage()
 
-    __slots__ = ("original",)
-    original: RunUsage
+    class Recording(base):  # type: ignore[valid-type,misc]
+        def __new__(cls, *args: Any, **fields: Any) -> Any:
+            return base(*args, **fields)
 
-    def __new__(cls, **fields: Any) -> Any:
-        return RunUsage(**fields)  # `dataclasses.replace` must make an independent object
+        def __setattr__(self, name: str, value: Any) -> None:
+            if isinstance(value, int | float | Decimal):
+                added = added_to(self)
+                setattr(added, name, (getattr(added, name, 0) or 0) + value - (getattr(self, name, 0) or 0))
+            base.__setattr__(self, name, value)
 
-    @classmethod
-    def of(cls, original: RunUsage) -> SharedUsage:
-        """Return an object that reads and changes `original`."""
-        shared = object.__new__(cls)
-        object.__setattr__(shared, "original", original)
-        object.__setattr__(shared, "__dict__", vars(original))
-        return shared
+        def incr(self, incr_usage: RunUsage | RequestUsage) -> None:
+            added_to(self).incr(RunUsage(details=incr_usage.details))  # the other fields are assigned
+            base.incr(self, incr_usage)
 
-    def incr(self, incr_usage: RunUsage | RequestUsage) -> None:
-        self.original.incr(incr_usage)
-        if (added := _added.get(None)) is not None:
-            added.incr(incr_usage)
+        def __eq__(self, other: object, /) -> bool:
+            return bool(copy(self) == other)
 
-    def __setattr__(self, name: str, value: Any) -> None:
-        """The library counts requests and tool calls with `+=`."""
-        if isinstance(value, int) and (added := _added.get(None)) is not None:
-            setattr(added, name, getattr(added, name, 0) + value - getattr(self, name, 0))
-        setattr(self.original, name, value)
+        def __repr__(self) -> str:
+            return repr(copy(self))
 
-    def __copy__(self) -> Any:
-        return copy(self.original)
+        def __reduce__(self) -> tuple[Any, ...]:
+            return base, (), vars(self)
 
-    def __deepcopy__(self, memo: dict[int, Any]) -> RunUsage:
-        return deepcopy(self.original, memo)
+        __hash__ = None  # type: ignore[assignment]
 
-    def __eq__(self, other: object, /) -> bool:
-        return self.original == other
-
-    __hash__ = None  # type: ignore[assignment]
+    return Recording
 
 
 @contextmanager
-def recording_usage(context: RunContext[Any], shared: SharedUsage, extras: dict[str, Any]) -> Iterator[None]:
-    """Record in `extras` what the agents that a tool calls add to its `usage`. Each call has a context of its own."""
-    context.usage, token = shared, _added.set(added := RunUsage())
+def recording_usage(usage: RunUsage, extras: dict[str, Any]) -> Iterator[None]:
+    """Record in `extras` what the agents that a tool calls add to its run's usage.
+
+    The object has another class while tools run. A copy or a proxy would let runs exceed a limit together, because the
+    library reserves requests and tool calls by the identity of the object.
+    """
+    token = _recording.set((usage, added := RunUsage()))
+    with _lock:
+        if not _tool_counts[id(usage)]:
+            usage.__class__ = _recording_class(type(usage))
+        _tool_counts[id(usage)] += 1
     try:
         yield
     finally:
-        _added.reset(token)
-        context.usage = shared.original
+        with _lock:
+            _tool_counts[id(usage)] -= 1
+            if not _tool_counts[id(usage)]:
+                del _tool_counts[id(usage)]
+                usage.__class__ = type(usage).__bases__[0]
+        _recording.reset(token)
         if added != RunUsage():
             extras[_USAGE] = JSON_CODEC.dump(RunUsage, added)
 

@@ -124,6 +124,18 @@ def test_agents_of_parallel_tools_share_a_usage_limit(queue):
     assert script.requests <= 4
 
 
+def test_running_calls_count_against_the_tool_limit_of_their_agents(queue):
+    pay, limits = Counted("pay"), UsageLimits(tool_calls_limit=4)
+    delegate = Script("pay").agent(pay.tool, name="delegate")
+
+    async def ask(ctx: RunContext) -> str:
+        return (await delegate.run("go", usage=ctx.usage, usage_limits=limits)).output
+
+    record = Run(queue, answering(Script("ask ask ask").agent(ask), usage_limits=limits)).run()
+    assert "UsageLimitExceeded" in record.last_error
+    assert pay.calls <= 1
+
+
 def test_usage_limit_is_not_retried(queue):
     workflow = answering(Script("a", "a").agent(Counted("a").tool), usage_limits=UsageLimits(request_limit=1))
     record = Run(queue, workflow).run()
