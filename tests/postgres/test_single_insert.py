@@ -36,10 +36,10 @@ def test_it_writes_the_same_rows_once(postgres_url):
     with connect(postgres_url) as queue:
         engine = queue._engine
         for options in cases:
-            with patch.object(engine, "_insert_one", wraps=engine._insert_one) as insert_one:
+            with patch.object(engine, "_note_inserted", wraps=engine._note_inserted) as note_inserted:
                 queue.enqueue(Scope.SYSTEM, "mail", **options)
             assert engine._tries_insert_one
-            statement = engine._statement_of(insert_one.call_args.args[0])
+            statement = engine._statement_of(note_inserted.call_args.args[0].as_write())
             engine.database.write(*statement)  # finds the receipt
             rows = take_rows(engine)
             engine.database.write(*statement)
@@ -74,3 +74,10 @@ def test_new_jobs_of_several_scopes_need_no_rules(engine):
         _, groups = engine.transact([], [JobGroup(SCOPE, [job] * 2), JobGroup(OTHER_SCOPE, [job])], [], NOW)
     stored = [[(job.key[:32], job.created_at - NOW) for job in group] for group in groups]
     assert stored == [[(SCOPE, 0), (SCOPE, 1)], [(OTHER_SCOPE, 2)]]
+
+
+def test_a_transaction_of_one_new_job_uses_the_statement(engine):
+    group = JobGroup(SCOPE, [NewJob("mail", b"payload", 100, None, None, None)])
+    with patch.object(engine, "_commit", side_effect=AssertionError):
+        changed, [[job]] = engine.transact([], [group], [], NOW)
+    assert (changed, job.payload, len(take_rows(engine)[1])) == ([], b"payload", 1)
