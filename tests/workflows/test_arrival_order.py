@@ -1,4 +1,4 @@
-"""A workflow's own task calls steps in the order in which its branches end, which differs in a replay."""
+"""A workflow's own task calls steps in the order in which its branches end, which a replay must respect."""
 
 import asyncio
 from collections import Counter
@@ -11,6 +11,59 @@ from telha_queue import JobState
 from tests.seed import SEED
 from tests.selection import scaled
 from tests.workflows.harness import Calls, Run
+
+
+class Arrivals:
+    """A random loop over `asyncio.as_completed`, with transient errors and suspensions."""
+
+    def __init__(self, random):
+        self.random, self.ran, self.wrong_values = random, Counter(), []
+        self.items = [*"abcde"][: random.randint(2, 5)]
+        self.is_collected, self.pauses = random.random() < 0.5, random.random() < 0.3
+        self.body = random.choice([["charge"], ["charge", "mail"]])
+        self.branches = {item: random.choice([["fetch"], ["fetch", "parse"]]) for item in self.items}
+        self.expected = [(name, item) for item in self.items for name in self.branches[item] + self.body]
+        self.failing = set(random.sample(self.expected, random.randint(0, 3)))
+
+    async def work(self, name, item):
+        for _ in range(self.random.choice([0, 10, 100])):
+            await asyncio.sleep(0)  # sleep: the number of iterations decides which step ends first
+        if (name, item) in self.failing:
+            self.failing.remove((name, item))
+            raise ConnectionError
+        self.ran[name, item] += 1
+        return f"{name} {item}"
+
+    async def steps(self, flow, names, item):
+        for name in names:
+            if (value := await flow.step(name, self.work, name, item)) != f"{name} {item}":
+                self.wrong_values.append((name, item, value))
+        return item
+
+    async def flow_function(self, flow):
+        items = self.random.sample(self.items, len(self.items))  # `as_completed` starts coroutines in any order
+        tasks = [asyncio.create_task(self.steps(flow, self.branches[item], item)) for item in items]
+        collected = []
+        for arrival in asyncio.as_completed(tasks):
+            collected.append(await arrival)
+            if not self.is_collected:
+                await self.process(flow, collected.pop())
+        for item in collected:
+            await self.process(flow, item)
+        await flow.sleep("end", 1)
+
+    async def process(self, flow, item):
+        await self.steps(flow, self.body, item)
+        if self.pauses:
+            await flow.sleep("pause", 1)
+
+
+def test_loop_over_as_completed_runs_each_step_once_and_gets_its_own_values(queue, clock):
+    for number in range(scaled(40)):
+        program = Arrivals(Random(f"{SEED} {number}"))
+        record = finish(Run(queue, program.flow_function), clock, runs=12)
+        assert (program.wrong_values, program.ran) == ([], Counter(program.expected)), (number, record.last_error)
+        assert record.state is JobState.COMPLETED, (number, record.last_error)
 
 
 def collecting(calls, body, orders, *, together=1):
@@ -66,10 +119,17 @@ async def save_and_index(flow, work, item):
     return saved
 
 
-def finish(run, clock):
-    for _ in range(6):
-        if run.run().state is JobState.PENDING:
-            clock.advance(3600)
+async def save_and_fan_out(flow, work, item):
+    saved = await save(flow, work, item)
+    await asyncio.gather(*(flow.step(name, work, f"{name} {item}") for name in ("index", "mail")))
+    return saved
+
+
+def finish(run, clock, runs=6):
+    for _ in range(runs):
+        if run.run().state is not JobState.PENDING:
+            break
+        clock.advance(3600)
     return run.record
 
 
@@ -93,7 +153,7 @@ def test_replay_in_any_order_returns_each_stored_value(queue, clock, body, items
         assert [name for name, times in Counter(calls).items() if times > 1] == ["notify"], orders
 
 
-@pytest.mark.parametrize("body", [save, save_by_name, save_and_index])
+@pytest.mark.parametrize("body", [save, save_by_name, save_and_index, save_and_fan_out])
 def test_retry_within_the_loop_completes_or_stops_and_repeats_no_stored_step(queue, clock, body):
     for number in range(scaled(15)):
         random, orders = random_case(number, [*"abcde"])
@@ -107,16 +167,17 @@ def test_retry_within_the_loop_completes_or_stops_and_repeats_no_stored_step(que
 
 
 @pytest.mark.parametrize("body", [save, save_and_index])
-def test_new_item_may_arrive_before_the_stored_ones(queue, clock, body):
+def test_new_item_that_arrives_before_the_stored_ones_stops_the_workflow(queue, clock, body):
     calls = Calls(e=[ConnectionError()])
-    finish(run := Run(queue, collecting(calls, body, [[*"abcde"], [*"edcba"], [*"cedab"]], together=3)), clock)
-    assert run.result() == {item: item for item in "abcde"}
-    assert [name for name, times in Counter(calls).items() if times > 1] == ["e"]
+    run = Run(queue, collecting(calls, body, [[*"abcde"], [*"edcba"]], together=3), max_attempts=3)
+    assert "an input that no stored step has" in finish(run, clock).last_error
+    assert len(calls) == len(set(calls))
 
 
-def test_two_branches_that_have_ended_together_may_arrive_in_the_other_order(queue, clock):
-    finish(run := Run(queue, collecting(calls := Calls(), save, [[*"ab"], [*"ba"]], together=2)), clock)
-    assert (run.result(), calls) == ({"a": "a", "b": "b"}, ["a", "b", "notify"])
+def test_other_order_of_steps_that_did_not_overlap_stops_the_workflow(queue, clock):
+    run = Run(queue, collecting(calls := Calls(), save, [[*"ab"], [*"ba"]], together=2), max_attempts=3)
+    assert "in another order" in finish(run, clock).last_error
+    assert calls == ["a", "b", "notify"]
 
 
 def saving_as_completed(calls):
@@ -175,3 +236,20 @@ def test_new_call_does_not_take_the_equal_step_of_a_task_that_has_yet_to_start(q
 
     finish(run := Run(queue, flow_function), clock)
     assert run.result() == [0, 2]
+
+
+def test_input_that_a_deploy_has_changed_does_not_take_a_later_step(queue, clock):
+    calls, versions = Calls(), ["old"]
+
+    async def flow_function(flow):
+        await asyncio.gather(flow.step("a", str), flow.step("b", str))
+        values = []
+        for _ in range(3):
+            values.append(await flow.step("poll", calls, versions[-1]))
+            await flow.sleep("pause", 1)
+        return values
+
+    (run := Run(queue, flow_function)).run()
+    versions.append("new")
+    finish(run, clock)
+    assert run.result() == calls == ["old", "new", "new"]
