@@ -253,3 +253,96 @@ def test_input_that_a_deploy_has_changed_does_not_take_a_later_step(queue, clock
     versions.append("new")
     finish(run, clock)
     assert run.result() == calls == ["old", "new", "new"]
+
+
+async def work_while_polling(flow, poll, *, is_cancelled):
+    """Run a step beside a background task, which has no time to make its call in a replay."""
+    has_polled, is_done = asyncio.Event(), asyncio.Event()
+
+    async def background():
+        if not is_done.is_set():
+            await flow.step("status", *poll)
+            has_polled.set()
+            await is_done.wait()
+
+    task = asyncio.create_task(background())
+    await flow.step("work", has_polled.wait)
+    if is_cancelled:
+        task.cancel()
+    else:
+        is_done.set()
+        await task
+
+
+@pytest.mark.parametrize("is_cancelled", [False, True])
+@pytest.mark.parametrize("failing", [None, "notify", "status"])
+def test_new_call_does_not_take_the_step_that_a_background_task_has_left(queue, clock, is_cancelled, failing):
+    calls, times = Calls(), count()
+
+    def status():
+        calls("status")
+        return next(times)
+
+    async def flow_function(flow):
+        await work_while_polling(flow, [status], is_cancelled=is_cancelled)
+        await flow.step("prepare", lambda: calls.errors.update({str(failing): [ConnectionError()]}))
+        await (flow.step("notify", calls, "notify") if failing else flow.sleep("pause", 1))
+        return await flow.step("status", status)
+
+    finish(run := Run(queue, flow_function), clock)
+    assert run.result() == 1
+
+
+@pytest.mark.parametrize("has_error", [False, True])
+def test_changed_input_takes_its_step_although_a_background_task_has_left_one_of_that_name(queue, clock, has_error):
+    calls, times = Calls(notify=[ConnectionError()]), count()
+
+    async def flow_function(flow):
+        await work_while_polling(flow, [str, "working"], is_cancelled=False)
+        reported = await flow.step("status", int, next(times))
+        await (flow.step("notify", calls, "notify") if has_error else flow.sleep("pause", 1))
+        return reported
+
+    finish(run := Run(queue, flow_function), clock)
+    assert run.result() == 0
+
+
+def test_branch_finds_the_value_that_an_earlier_one_has_cached(queue, clock):
+    calls = Calls()
+
+    async def flow_function(flow):
+        cache, has_token, may_go_on = {}, asyncio.Event(), asyncio.Event()
+
+        async def use_token():
+            await may_go_on.wait()
+            if not cache:
+                cache["token"] = await flow.step("token", calls, "token")
+            has_token.set()
+
+        async def slow_branch():
+            await flow.step("slow", has_token.wait)
+            await use_token()
+
+        async def open_later():
+            for _ in range(50):
+                await asyncio.sleep(0)  # sleep: in a replay, both branches are waiting by then
+            may_go_on.set()
+
+        await asyncio.gather(use_token(), slow_branch(), open_later())
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, calls) == (JobState.COMPLETED, ["token"]), record.last_error
+
+
+def test_background_task_of_each_round_runs_its_own_step(queue, clock):
+    calls = Calls()
+
+    async def flow_function(flow):
+        for number in range(2):
+            await work_while_polling(flow, [calls, "working"], is_cancelled=False)
+            await flow.step("status", calls, number)
+            await flow.sleep("pause", 1)
+
+    finish(Run(queue, flow_function), clock)
+    assert calls == ["working", 0, "working", 1]

@@ -23,9 +23,13 @@ class StoredOrder:
         self.is_busy = False
         """Whether a call is waiting, or the workflow may still be reacting to the last value."""
 
-    async def turn(self, number: int) -> None:
-        """Wait until the calls with lower numbers have returned."""
+    async def turn(self, number: int, *, is_next: bool) -> None:
+        """Wait until the calls with lower numbers have returned. `is_next` means that no such call is yet to come."""
         loop = asyncio.get_running_loop()
+        if is_next and not self.is_busy:  # a later branch must not run first, since it may rely on this value
+            self.is_busy = True
+            loop.call_soon(self._advance, loop, _PAUSE_ITERATIONS - 1)
+            return
         future = loop.create_future()
         heappush(self._waiting, (number, id(future), future))
         if not self.is_busy:

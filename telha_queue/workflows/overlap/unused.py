@@ -21,8 +21,8 @@ class UnusedSteps:
     """Steps by identity, and equal ones in stored order.
 
     When a stretch ends, its remaining steps stay available to the tasks that began before then. A replay can reach
-    that point before a background task has made its calls. Those that are *kept* stay available to any call,
-    since a workflow may make its calls in the order in which branches end.
+    that point before a background task has made its calls. Those that are *kept* stay available to a run that
+    makes its calls in another order, since it follows the order in which branches end.
     """
 
     def __init__(self) -> None:
