@@ -73,7 +73,7 @@ def recording_usage(usage: RunUsage, extras: dict[str, Any]) -> Iterator[None]:
     token = _recording.set((usage, added := RunUsage()))
     with _lock:
         if not _tool_counts[id(usage)]:
-            usage.__class__ = _recording_class(type(usage))
+            usage.__class__ = _recording_class(type(usage))  # type: ignore[arg-type]  # a class is hashable
         _tool_counts[id(usage)] += 1
     try:
         yield
