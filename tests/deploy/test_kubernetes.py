@@ -18,7 +18,7 @@ from tests.postgres.programs import NotInstalled
 from tests.torture.postgres.network import Namespace, Unavailable
 
 TRIGGER = documents("autoscaling")[0]["spec"]["triggers"][0]["metadata"]
-POOL_SIZE = int(re.search(r"both URLs the parameter `pool_size=(\d+)`", GUIDES)[1])
+POOL_SIZE = int(re.search(r"both\sURLs\sthe\sparameter\s`pool_size=(\d+)`", GUIDES)[1])
 TELHA = [sys.executable, "-m", "telha_queue.cli"]
 
 
