@@ -175,7 +175,9 @@ def _tool(value: dict[str, Any], *, is_validator: bool) -> AgentStep | None:
     if (outcome := _OUTCOMES.get(_str(value.get("kind")))) is None:
         return None
     if outcome != "returned":
-        text = _str(value.get("message")) or "; ".join(map(_problem, _dicts(value.get("errors"))[:_LISTED_CALLS]))
+        text = _str(value.get("message")) or "; ".join(
+            map(describe_problem, _dicts(value.get("errors"))[:_LISTED_CALLS])
+        )
     elif "result" not in value:
         return None
     elif is_validator and value["result"] is None:
@@ -187,10 +189,10 @@ def _tool(value: dict[str, Any], *, is_validator: bool) -> AgentStep | None:
     return AgentStep(tool_result=ToolResult(outcome, excerpt(text, _RESULT_CHARS)), usage=usage)
 
 
-def _problem(detail: dict[str, Any]) -> str:
+def describe_problem(detail: dict[str, Any]) -> str:
     """Describe one of pydantic's validation errors."""
     location = detail.get("loc")
-    path = ".".join(map(str, location)) if isinstance(location, list) else ""
+    path = ".".join(map(str, location)) if isinstance(location, list | tuple) else ""
     return ": ".join(filter(None, (path, _str(detail.get("msg")))))
 
 
