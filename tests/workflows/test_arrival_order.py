@@ -21,6 +21,7 @@ class Arrivals:
         self.items = [*"abcde"][: random.randint(2, 5)]
         self.is_collected, self.pauses = random.random() < 0.5, random.random() < 0.3
         self.body = random.choice([["charge"], ["charge", "mail"]])
+        self.limit, self.names_items = random.randint(2, 5), random.random() < 0.5
         self.branches = {item: random.choice([["fetch"], ["fetch", "parse"]]) for item in self.items}
         self.expected = [(name, item) for item in self.items for name in self.branches[item] + self.body]
         self.failing = set(random.sample(self.expected, random.randint(0, 3)))
@@ -36,13 +37,19 @@ class Arrivals:
 
     async def steps(self, flow, names, item):
         for name in names:
-            if (value := await flow.step(name, self.work, name, item)) != f"{name} {item}":
+            value = await flow.step(f"{name} {item}" if self.names_items else name, self.work, name, item)
+            if value != f"{name} {item}":
                 self.wrong_values.append((name, item, value))
+
+    async def branch(self, flow, semaphore, item):
+        async with semaphore:
+            await self.steps(flow, self.branches[item], item)
         return item
 
     async def flow_function(self, flow):
         items = self.random.sample(self.items, len(self.items))  # `as_completed` starts coroutines in any order
-        tasks = [asyncio.create_task(self.steps(flow, self.branches[item], item)) for item in items]
+        semaphore = asyncio.Semaphore(self.limit)
+        tasks = [asyncio.create_task(self.branch(flow, semaphore, item)) for item in items]
         collected = []
         for arrival in asyncio.as_completed(tasks):
             collected.append(await arrival)
@@ -109,10 +116,6 @@ async def save(flow, work, item):
     return await flow.step("save", work, item)
 
 
-async def save_by_name(flow, work, item):
-    return await flow.step(f"save {item}", work, item)
-
-
 async def save_and_index(flow, work, item):
     saved = await save(flow, work, item)
     await flow.step("index", work, f"index {saved}")
@@ -138,22 +141,22 @@ def random_case(number, items):
     return random, [random.sample(items, len(items)) for _ in range(4)]
 
 
-@pytest.mark.parametrize("body", [save, save_by_name, save_and_index])
+@pytest.mark.parametrize("body", [save, save_and_index])
 @pytest.mark.parametrize("items", [[*"abcde"], [*"abcd", "bad"]], ids=["values", "an error"])
 def test_replay_in_any_order_returns_each_stored_value(queue, clock, body, items):
     for number in range(scaled(10)):
-        random, orders = random_case(number, items)
+        _, orders = random_case(number, items)
         if orders[0][0] == "bad":  # no step would overlap the branches, since they all end before the error is raised
             orders[0].reverse()
         for order in orders[1:]:  # a replay raises an error only after the earlier steps
             order.sort(key="bad".__eq__)
         calls = Calls(bad=[LookupError()], notify=[ConnectionError()])
-        finish(run := Run(queue, collecting(calls, body, [*orders], together=random.randint(1, 3))), clock)
+        finish(run := Run(queue, collecting(calls, body, [*orders])), clock)
         assert run.result() == {item: item for item in items if item != "bad"}, orders
         assert [name for name, times in Counter(calls).items() if times > 1] == ["notify"], orders
 
 
-@pytest.mark.parametrize("body", [save, save_by_name, save_and_index, save_and_fan_out])
+@pytest.mark.parametrize("body", [save, save_and_index, save_and_fan_out])
 def test_retry_within_the_loop_completes_or_stops_and_repeats_no_stored_step(queue, clock, body):
     for number in range(scaled(15)):
         random, orders = random_case(number, [*"abcde"])
@@ -170,7 +173,7 @@ def test_retry_within_the_loop_completes_or_stops_and_repeats_no_stored_step(que
 def test_new_item_that_arrives_before_the_stored_ones_stops_the_workflow(queue, clock, body):
     calls = Calls(e=[ConnectionError()])
     run = Run(queue, collecting(calls, body, [[*"abcde"], [*"edcba"]], together=3), max_attempts=3)
-    assert "an input that no stored step has" in finish(run, clock).last_error
+    assert "in another order" in finish(run, clock).last_error
     assert len(calls) == len(set(calls))
 
 
@@ -200,6 +203,76 @@ def saving_as_completed(calls):
 def test_as_completed_saves_each_item_once(queue, clock):
     record = finish(Run(queue, saving_as_completed(calls := Calls())), clock)
     assert (record.state, record.attempts, calls) == (JobState.COMPLETED, 0, [2, 1, 0])
+
+
+def test_loop_over_wait_makes_no_more_rounds_in_a_replay(queue, clock):
+    calls = Calls()
+
+    async def flow_function(flow):
+        has_reported = asyncio.Event()
+
+        async def fetch(item):
+            if item:
+                await has_reported.wait()
+
+        async def report(left):
+            calls(left)
+            has_reported.set()
+            await asyncio.wait(tasks)
+
+        pending = tasks = [asyncio.create_task(flow.step("fetch", fetch, item)) for item in range(5)]
+        while pending:
+            _, pending = await asyncio.wait(pending, return_when=asyncio.FIRST_COMPLETED)
+            await flow.step("report", report, len(pending))
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, calls) == (JobState.COMPLETED, [4, 0]), record.last_error
+
+
+def test_replayed_branches_run_in_the_order_of_their_calls_and_end_in_stored_order(queue, clock):
+    async def flow_function(flow):
+        turns, returned, ended = [asyncio.Event() for _ in range(3)], [], []
+        turns[2].set()
+
+        async def branch(item):
+            await flow.step("fetch", lambda item: turns[item].wait(), item)
+            returned.append(item)
+            turns[item - 1].set()
+            return item
+
+        for arrival in asyncio.as_completed([asyncio.create_task(branch(item)) for item in range(3)]):
+            ended.append(await arrival)
+        await flow.sleep("pause", 1)
+        return returned, ended
+
+    finish(run := Run(queue, flow_function), clock)
+    assert run.result() == [[0, 1, 2], [2, 1, 0]]
+
+
+@pytest.mark.filterwarnings("error")  # about a coroutine that was never awaited
+def test_cancelling_a_replayed_task_works_only_until_its_function_returns(queue, clock):
+    async def flow_function(flow):
+        has_returned = asyncio.Event()
+
+        async def branch(name):
+            value = await flow.step(name, str, name)
+            has_returned.set()
+            return value
+
+        async def cancel_at_once():
+            await has_returned.wait()
+            if flow.job.record.lease_generation > 1:
+                late.cancel()
+
+        (early := asyncio.create_task(branch("early"))).cancel()
+        late = asyncio.create_task(branch("late"))
+        values = await asyncio.gather(late, branch("other"), cancel_at_once())
+        await flow.sleep("pause", 1)
+        return early.cancelled(), values
+
+    finish(run := Run(queue, flow_function), clock)
+    assert run.result() == [True, ["late", "other", None]]
 
 
 def test_changed_input_after_a_background_task_still_takes_its_stored_step(queue, clock):

@@ -1,50 +1,52 @@
-"""Hands the stored values of overlapping steps to their branches in the order in which the steps ended."""
+"""Lets the branches of a replay end in the order in which their last steps were stored."""
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
-from heapq import heappop, heappush
+from collections.abc import Coroutine
+from contextlib import suppress
+from operator import itemgetter
+from typing import Any, TypeVar
+from weakref import WeakKeyDictionary
 
-_PAUSE_ITERATIONS = 3
-"""Of the event loop, after each value: for its branch to end, to wake the task that awaits it, and for that to call."""
+T = TypeVar("T")
 
 
 class StoredOrder:
-    """The calls that have taken a stored step and have yet to return it. The lowest number returns first.
+    """Sorts the tasks whose functions return in one iteration of the event loop, as those of a replay do.
 
-    It never waits for a step that no call has taken, because a deploy may have removed that call, or its branch may
-    need a lock that a waiting one holds.
+    `asyncio.as_completed` then yields them as it did when their steps ran. Only the end of a task is delayed, so the
+    code of the branches runs in the order of their calls, and no task waits while it holds a lock.
     """
 
-    def __init__(self, on_empty: Callable[[], None]) -> None:
-        self._on_empty = on_empty
-        self._waiting: list[tuple[int, int, asyncio.Future[None]]] = []
-        self.is_busy = False
-        """Whether a call is waiting, or the workflow may still be reacting to the last value."""
+    def __init__(self) -> None:
+        self._last_numbers: WeakKeyDictionary[asyncio.Task[Any], int] = WeakKeyDictionary()
+        self._waiting: list[tuple[int, asyncio.Future[None]]] = []
 
-    async def turn(self, number: int, *, is_next: bool) -> None:
-        """Wait until the calls with lower numbers have returned. `is_next` means that no such call is yet to come."""
+    def record(self, task: asyncio.Task[Any], number: int) -> None:
+        """Record that a task has taken the stored step with this number."""
+        self._last_numbers[task] = number
+
+    async def run(self, coroutine: Coroutine[Any, Any, T]) -> T:
+        """Run the function of the current task, and return its value in the task's turn."""
+        value = await coroutine
+        task = asyncio.current_task()
+        if task is not None and task in self._last_numbers:
+            with suppress(asyncio.CancelledError):  # the function has returned, so it is too late to cancel it
+                await self.turn(self._last_numbers[task])
+        return value
+
+    async def turn(self, number: int) -> None:
+        """Return after the callers of this iteration that have lower numbers."""
         loop = asyncio.get_running_loop()
-        if is_next and not self.is_busy:  # a later branch must not run first, since it may rely on this value
-            self.is_busy = True
-            loop.call_soon(self._advance, loop, _PAUSE_ITERATIONS - 1)
-            return
+        if not self._waiting:
+            loop.call_soon(self._wake)
         future = loop.create_future()
-        heappush(self._waiting, (number, id(future), future))
-        if not self.is_busy:
-            self.is_busy = True
-            loop.call_soon(self._advance, loop, 0)
+        self._waiting.append((number, future))
         await future
 
-    def _advance(self, loop: asyncio.AbstractEventLoop, pause: int) -> None:
-        if pause:
-            loop.call_soon(self._advance, loop, pause - 1)
-        elif self._waiting:
-            *_, future = heappop(self._waiting)
+    def _wake(self) -> None:
+        waiting, self._waiting = self._waiting, []
+        for _, future in sorted(waiting, key=itemgetter(0)):
             if not future.done():  # otherwise its task has been cancelled
                 future.set_result(None)
-            loop.call_soon(self._advance, loop, _PAUSE_ITERATIONS - 1)
-        else:
-            self.is_busy = False
-            self._on_empty()

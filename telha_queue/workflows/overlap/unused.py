@@ -21,8 +21,10 @@ class UnusedSteps:
     """Steps by identity, and equal ones in stored order.
 
     When a stretch ends, its remaining steps stay available to the tasks that began before then. A replay can reach
-    that point before a background task has made its calls. Those that are *kept* stay available to a run that
-    makes its calls in another order, since it follows the order in which branches end.
+    that point before a background task has made its calls.
+
+    They are also *kept* for every equal call, until the workflow calls a step with a name that none of them has. A loop
+    whose items arrive in another order thus finds its steps, while the code after the loop gets no outdated value.
     """
 
     def __init__(self) -> None:
@@ -30,10 +32,11 @@ class UnusedSteps:
         """The steps up to this number belong to stretches that have ended."""
         self.open_step: Step | None = None
         """The step that was waiting when the last run ended, until a call takes it."""
-        self.kept: dict[int, Step] = {}
-        """By the id of the object, like `_current`."""
         self._by_identity: dict[Identity, deque[Step]] = {}
         self._current: dict[int, Step] = {}
+        """By the id of the object."""
+        self._kept: dict[int, Step] = {}
+        self._kept_names: set[str] = set()
 
     def __bool__(self) -> bool:
         return bool(self._current)
@@ -68,22 +71,28 @@ class UnusedSteps:
 
     def take_kept(self, identity: Identity) -> Step | None:
         """Remove and return the first kept step with this identity, if any."""
-        step = next((each for each in self._by_identity.get(identity, ()) if id(each) in self.kept), None)
+        step = next((each for each in self._by_identity.get(identity, ()) if id(each) in self._kept), None)
         if step is not None:
             self.remove(step)
         return step
+
+    def on_call(self, name: str) -> None:
+        """Give up the kept steps if none of them had this name."""
+        if self._kept and name not in self._kept_names:
+            self._kept, self._kept_names = {}, set()
 
     def remove(self, step: Step) -> None:
         """Remove a step that is present."""
         self._by_identity[identity_of(step)].remove(step)
         self._current.pop(id(step), None)
-        self.kept.pop(id(step), None)
+        self._kept.pop(id(step), None)
         if step is self.open_step:
             self.open_step = None
 
     def end_stretch(self, last_number: int, *, keeps: bool) -> list[Step]:
         """Return the steps that the stretch has left."""
         if keeps:
-            self.kept |= self._current
+            self._kept |= self._current
+            self._kept_names |= {step.name for step in self}
         left, self._current, self.after = [*self], {}, last_number
         return left
