@@ -3,7 +3,7 @@
 The Python names are those of the API reference in docs/api/.
 
 `python -m tests.compat.public_api` adds the current facts to `public_api.txt`. Run it for each release. Never remove a
-line: the file is the API of 0.2.0 to 0.6.0, and of both releases of 0.1.0 (77ce2e4 and 99142fb).
+line: the file is the API of 0.2.0 to 0.7.0, and of both releases of 0.1.0 (77ce2e4 and 99142fb).
 """
 
 import enum
