@@ -14,7 +14,7 @@ from tests.workflows.harness import Calls, Run
 
 
 class Arrivals:
-    """A random loop over `asyncio.as_completed`, with transient errors and suspensions."""
+    """A random loop over `asyncio.as_completed`, with transient errors, handled errors and suspensions."""
 
     def __init__(self, random):
         self.random, self.ran, self.wrong_values = random, Counter(), []
@@ -23,12 +23,18 @@ class Arrivals:
         self.body = random.choice([["charge"], ["charge", "mail"]])
         self.limit, self.names_items = random.randint(2, 5), random.random() < 0.5
         self.branches = {item: random.choice([["fetch"], ["fetch", "parse"]]) for item in self.items}
-        self.expected = [(name, item) for item in self.items for name in self.branches[item] + self.body]
-        self.failing = set(random.sample(self.expected, random.randint(0, 3)))
+        self.missing = random.choice([None, self.items[0]])
+        found = [item for item in self.items if item != self.missing]
+        self.expected = [(name, item) for item in found for name in self.branches[item] + self.body]
+        self.failing = set(random.sample(self.expected, random.randint(0, 2)))
+        if self.missing:
+            self.expected.append(("report", self.missing))
 
     async def work(self, name, item):
         for _ in range(self.random.choice([0, 10, 100])):
             await asyncio.sleep(0)  # sleep: the number of iterations decides which step ends first
+        if (name, item) == ("fetch", self.missing):
+            raise LookupError
         if (name, item) in self.failing:
             self.failing.remove((name, item))
             raise ConnectionError
@@ -52,7 +58,11 @@ class Arrivals:
         tasks = [asyncio.create_task(self.branch(flow, semaphore, item)) for item in items]
         collected = []
         for arrival in asyncio.as_completed(tasks):
-            collected.append(await arrival)
+            try:
+                collected.append(await arrival)
+            except LookupError:
+                await self.steps(flow, ["report"], self.missing)
+                continue
             if not self.is_collected:
                 await self.process(flow, collected.pop())
         for item in collected:
@@ -94,7 +104,7 @@ def collecting(calls, body, orders, *, together=1):
 
         async def fetch(item):
             await turns[item].wait()
-            return await work(item) if item == "bad" else item
+            return item
 
         tasks = {item: asyncio.create_task(flow.step("fetch", fetch, item)) for item in order}
         values = {}
@@ -103,8 +113,7 @@ def collecting(calls, body, orders, *, together=1):
             for each in arrived:
                 turns[each].set()
             await asyncio.wait([tasks[each] for each in (arrived if is_first_run else [item])])
-            if tasks[item].exception() is None:
-                values[item] = await body(flow, work, item)
+            values[item] = await body(flow, work, item)
         await flow.step("notify", calls, "notify")
         await flow.sleep("pause", 1)
         return values
@@ -142,17 +151,12 @@ def random_case(number, items):
 
 
 @pytest.mark.parametrize("body", [save, save_and_index])
-@pytest.mark.parametrize("items", [[*"abcde"], [*"abcd", "bad"]], ids=["values", "an error"])
-def test_replay_in_any_order_returns_each_stored_value(queue, clock, body, items):
+def test_replay_in_any_order_returns_each_stored_value(queue, clock, body):
     for number in range(scaled(10)):
-        _, orders = random_case(number, items)
-        if orders[0][0] == "bad":  # no step would overlap the branches, since they all end before the error is raised
-            orders[0].reverse()
-        for order in orders[1:]:  # a replay raises an error only after the earlier steps
-            order.sort(key="bad".__eq__)
-        calls = Calls(bad=[LookupError()], notify=[ConnectionError()])
+        _, orders = random_case(number, [*"abcde"])
+        calls = Calls(notify=[ConnectionError()])
         finish(run := Run(queue, collecting(calls, body, [*orders])), clock)
-        assert run.result() == {item: item for item in items if item != "bad"}, orders
+        assert run.result() == {item: item for item in "abcde"}, orders
         assert [name for name, times in Counter(calls).items() if times > 1] == ["notify"], orders
 
 

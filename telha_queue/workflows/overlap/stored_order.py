@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Coroutine
-from contextlib import suppress
-from operator import itemgetter
+from collections.abc import Coroutine, Iterator
+from contextlib import contextmanager, suppress
+from heapq import heappop, heappush
+from math import inf
 from typing import Any, TypeVar
 from weakref import WeakKeyDictionary
 
@@ -21,7 +22,10 @@ class StoredOrder:
 
     def __init__(self) -> None:
         self._last_numbers: WeakKeyDictionary[asyncio.Task[Any], int] = WeakKeyDictionary()
-        self._waiting: list[tuple[int, asyncio.Future[None]]] = []
+        self._waiting: list[tuple[int, int, asyncio.Future[None]]] = []
+        """A heap. The id of a future precedes it, because futures cannot be compared."""
+        self._error_numbers: set[int] = set()
+        self._is_wake_scheduled = False
 
     def record(self, task: asyncio.Task[Any], number: int) -> None:
         """Record that a task has taken the stored step with this number."""
@@ -38,15 +42,30 @@ class StoredOrder:
 
     async def turn(self, number: int) -> None:
         """Return after the callers of this iteration that have lower numbers."""
-        loop = asyncio.get_running_loop()
-        if not self._waiting:
-            loop.call_soon(self._wake)
-        future = loop.create_future()
-        self._waiting.append((number, future))
+        future = asyncio.get_running_loop().create_future()
+        heappush(self._waiting, (number, id(future), future))
+        self._schedule_wake()
         await future
 
+    @contextmanager
+    def raising(self, number: int) -> Iterator[None]:
+        """Hold back the turns that follow a stored error, which takes several iterations to raise."""
+        self._error_numbers.add(number)
+        try:
+            yield
+        finally:
+            self._error_numbers.discard(number)
+            self._schedule_wake()
+
+    def _schedule_wake(self) -> None:
+        if self._waiting and not self._is_wake_scheduled:
+            self._is_wake_scheduled = True
+            self._waiting[0][-1].get_loop().call_soon(self._wake)
+
     def _wake(self) -> None:
-        waiting, self._waiting = self._waiting, []
-        for _, future in sorted(waiting, key=itemgetter(0)):
+        self._is_wake_scheduled = False
+        first_error = min(self._error_numbers, default=inf)
+        while self._waiting and self._waiting[0][0] < first_error:
+            *_, future = heappop(self._waiting)
             if not future.done():  # otherwise its task has been cancelled
                 future.set_result(None)
