@@ -47,6 +47,12 @@ class LateToolset(WrapperToolset[Any]):
 
     durable_forwarder: AbstractToolset[Any]
 
+    def __getattr__(self, name: str) -> Any:
+        """A user's wrapper finds this object in place of its own toolset, and may read that one's attributes."""
+        if name == "wrapped":  # it is not yet set while the object is being copied
+            raise AttributeError(name)
+        return getattr(self.wrapped, name)
+
     async def call_tool(
         self, name: str, tool_args: dict[str, Any], ctx: RunContext[Any], tool: ToolsetTool[Any]
     ) -> Any:

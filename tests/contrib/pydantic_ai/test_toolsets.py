@@ -1,5 +1,6 @@
 """How a tool of a late toolset leaves its step, and what the user is told about a tool that cannot be one."""
 
+from copy import copy
 from dataclasses import dataclass, field, replace
 from types import SimpleNamespace
 
@@ -129,6 +130,15 @@ def test_wrapper_that_answers_a_call_itself_is_reported_once(queue, caplog):
     agent = Script("a", "a").agent(toolsets=[Answering(FunctionToolset([Counted("a").tool], id="tools"))])
     assert finish(Run(queue, resuming(agent.run))) == "go cached cached #3"
     assert ["a wrapper toolset has answered a call of 'a'" in each for each in caplog.messages] == [True]
+
+
+def test_wrapper_reads_the_attributes_of_a_late_toolset(queue):
+    class Counting(WrapperToolset):
+        async def call_tool(self, name, tool_args, ctx, tool):
+            return f"{await super().call_tool(name, tool_args, ctx, tool)}/{len(copy(self.wrapped).tools)}"
+
+    toolset = Counting(FunctionToolset([Counted("a").tool]))
+    assert finish(Run(queue, resuming(Script("a").agent().run, toolsets=[toolset]))) == "go a1/1 #2"
 
 
 def test_librarys_own_tools_cause_no_warning(queue, caplog):
