@@ -32,7 +32,8 @@ class RunIds:
         """Return the id of the run that the current task is starting, or None for a random one."""
         if not flow._branches.is_in_branch:
             self._own_count += 1
-            return self._derive(f"run {self._own_count}")
+            # A retry from an earlier step can load a history that has the discarded run, whose id must not recur.
+            return self._derive(f"run {self._own_count} after lease {flow._replay.lease_of_last_value}")
         launch = starting_launch()
         # A stored step returns without a wait, so a branch that has taken one only seems to be starting.
         if launch is None or launch.creator() is not flow._branches.own_task or branch_position.get() is not None:

@@ -8,8 +8,10 @@ import pytest
 from pydantic_ai import ModelMessagesTypeAdapter
 
 from telha_queue import App, AsyncFlow
+from telha_queue.errors import JobFailed
+from telha_queue.worker import Permanent
 from tests.contrib.pydantic_ai.support import Script, pass_turns
-from tests.workflows.harness import Run
+from tests.workflows.harness import Calls, Run
 
 
 def ids_by_prompt(queue, function):
@@ -135,6 +137,28 @@ def test_each_restart_has_new_ids_although_the_clock_stands_still():
     with app.testing():
         chat.enqueue().result(0)
     assert len({*ids}) == 4
+
+
+@pytest.mark.parametrize(("from_step", "id_count"), [(None, 1), ("save", 1), ("load", 2)])
+def test_only_a_retry_that_repeats_an_earlier_step_gives_a_run_a_new_id(from_step, id_count):
+    app, agent, ids, saved = App("unused"), Script().agent(), set(), ["[]"]
+    send = Calls(send=[ConnectionError(), Permanent()])
+
+    @app.workflow(backoff_base_secs=0)
+    async def chat(flow: AsyncFlow) -> None:
+        await flow.sleep("begin", 1)
+        history = ModelMessagesTypeAdapter.validate_json(await flow.step("load", lambda: saved[-1]))
+        result = await agent.run("go", message_history=history)
+        ids.add(result.run_id)
+        await flow.step("save", lambda: saved.append(result.all_messages_json().decode()))
+        await flow.step("send", send, "send")
+
+    with app.testing():
+        with pytest.raises(JobFailed):
+            (run := chat.enqueue()).result(60)
+        run.retry(from_step=from_step)
+        run.result(60)
+    assert len(ids) == id_count
 
 
 def test_history_that_a_run_has_saved_outside_a_step_names_the_remedy(queue):
