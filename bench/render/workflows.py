@@ -33,7 +33,7 @@ def delay_tables(results: Data | None) -> list[str]:
 def against_fastest(rounds: Rounds, workload: str, ours: Iterable[str]) -> list[str]:
     """Return the cells of our systems for a workload, and then that of the fastest peer."""
     cells = _column(workload, rounds)
-    peer = _fastest_peer(workload, _medians(workload, rounds))
+    peer = _fastest_peer(_medians(workload, rounds))
     return [*(cells.get(system, "") for system in ours), f"{cells[peer]} ({peer})" if peer else ""]
 
 
@@ -45,12 +45,12 @@ def _omissions(results: Data) -> list[str]:
 
 
 def _delays(store: str, setups: dict[str, Rounds]) -> str:
-    """Our row comes first, and each peer's cells say how many times as fast we are."""
+    """Our rows come first, and each peer's cells say how many times as fast the first one is."""
     ours = next((name for name in setups[IN_WORKER] if name.startswith(text.SUBJECT)), None)
 
     def cell(setup: str, system: str, workload: str) -> str:
         delay_ms = _medians(workload, setups[setup])[system]
-        if ours in (None, system):
+        if ours is None or system.startswith(text.SUBJECT):
             return text.number(delay_ms)
         ratio = delay_ms / _medians(workload, setups[IN_WORKER])[ours]
         verdict = text.verdict(ratio).replace("**slower**", f"**{text.SUBJECT} is slower**")
@@ -75,7 +75,7 @@ def _first_word(by_store: dict[str, list[dict[str, dict[str, float]]]]) -> str:
 
 def _comparison(store: str, rounds: Rounds) -> str:
     columns = {workload: cells for workload in WORKLOADS if (cells := _column(workload, rounds))}
-    head = [f"`{workload}`, {'ms' if workload in DELAYS else 'per second'}" for workload in columns]
+    head = [f"`{workload}`, per second" for workload in columns]
     rows = ([system, *(cells.get(system, "") for cells in columns.values())] for system in rounds)
     return text.table([store, *head], *rows)
 
@@ -83,12 +83,12 @@ def _comparison(store: str, rounds: Rounds) -> str:
 def _column(workload: str, rounds: Rounds) -> dict[str, str]:
     """Return each system's median. Ours also say how many times as fast they are as the fastest peer."""
     medians = _medians(workload, rounds)
-    peer = _fastest_peer(workload, medians)
+    peer = _fastest_peer(medians)
     cells = {}
     for system, figure in medians.items():
         cells[system] = text.number(figure)
         if peer and system.startswith(text.SUBJECT):
-            ratio = medians[peer] / figure if workload in DELAYS else figure / medians[peer]
+            ratio = figure / medians[peer]
             cells[system] += f" ({ratio:.2f}x){text.verdict(ratio)}"
     return cells
 
@@ -99,6 +99,6 @@ def _medians(workload: str, rounds: Rounds) -> dict[str, float]:
     }
 
 
-def _fastest_peer(workload: str, medians: dict[str, float]) -> str | None:
-    fastest_first = sorted(medians, key=lambda system: medians[system], reverse=workload not in DELAYS)
+def _fastest_peer(medians: dict[str, float]) -> str | None:
+    fastest_first = sorted(medians, key=lambda system: medians[system], reverse=True)
     return next((system for system in fastest_first if not system.startswith(text.SUBJECT)), None)

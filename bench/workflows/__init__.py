@@ -1,8 +1,9 @@
 """Benchmarks of durable workflows. bench/results/workflows.md describes the method."""
 
 LIMIT_SECS = 900
-WORKLOADS = ("steps", "children", "latency", "signal", "agent", "chat")
+WORKLOADS = ("steps", "children", "agent", "chat")
+"""The comparison's figures, in steps or children per second."""
 DELAYS = ("latency", "signal")
-"""These figures are in milliseconds, and the others in steps or children per second."""
+"""The figures of a lone call, in milliseconds."""
 IN_WORKER, IN_CALLER = "a worker", "the caller"
 """The two set-ups, by where a workflow runs."""

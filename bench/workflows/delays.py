@@ -7,12 +7,12 @@ from collections.abc import Sequence
 from bench.load import Options
 from bench.published import Data
 from bench.turns import take_turns
-from bench.workflows import IN_CALLER, IN_WORKER, first_word
+from bench.workflows import DELAYS, IN_CALLER, IN_WORKER, first_word
 from bench.workflows.comparison import ROUNDS, find_comparable
 from bench.workflows.systems import SYSTEMS, WITH_WORKERS, run_workload, started
 from bench.workflows.workloads import QUICK, Size
 
-COMPARED = {name: SYSTEMS[name] for name in ("def", "restate", "unhinged", "dbos", "absurd")} | WITH_WORKERS
+COMPARED = {name: SYSTEMS[name] for name in ("def", "async", "restate", "unhinged", "dbos", "absurd")} | WITH_WORKERS
 FIRST_WORD = "first-word"
 """The name of the turn that measures our live output."""
 
@@ -49,7 +49,7 @@ def measure(engine: str, name: str, options: Options, peers_python: str) -> dict
     size = QUICK if options.quick else Size(secs=1, pause_secs=system.poll_secs)
     with started(engine, name, system, options, peers_python) as drivers:
         run_workload(drivers, "latency", size)  # warms up
-        return {each: round(run_workload(drivers, f"idle_{each}", size), 3) for each in ("latency", "signal")}
+        return {each: round(run_workload(drivers, f"idle_{each}", size), 3) for each in DELAYS}
 
 
 def _by_setup(rounds: dict[str, list[Data]]) -> Data:

@@ -53,7 +53,7 @@ _TELHA = System(
 SYSTEMS = {
     "def": _TELHA,
     "async": _TELHA._replace(label=f"{SUBJECT}, `async def`"),
-    "linger": _TELHA._replace(label=f"{SUBJECT}, `linger_secs=30`", workloads=("signal", "agent", "chat")),
+    "linger": _TELHA._replace(label=f"{SUBJECT}, `linger_secs=30`", workloads=("agent", "chat")),
     "restate": System(
         "Restate",
         "restate",

@@ -18,7 +18,6 @@ SIGNAL_VALUE = 7
 
 class Size(NamedTuple):
     secs: float = 3
-    signals: int = 40
     agent_steps: int = 2000
     chat_steps: int = 200
     idle_samples: int = 7
@@ -26,7 +25,7 @@ class Size(NamedTuple):
     """The pauses before the idle samples are spread evenly up to this time."""
 
 
-QUICK = Size(secs=0.01, signals=2, agent_steps=40, chat_steps=20, idle_samples=1)
+QUICK = Size(secs=0.01, agent_steps=40, chat_steps=20, idle_samples=1)
 
 
 def steps(client: Client, size: Size) -> float:
@@ -43,15 +42,12 @@ def children(client: Client, size: Size) -> float:
 
 
 def latency(client: Client, size: Size) -> float:
+    """Call one workflow after another, without pauses. This warms a system up for the idle samples."""
     delays: list[float] = []
     deadline = perf_counter() + size.secs / 2
     while not delays or perf_counter() < deadline:
         delays.append(_call_secs(client, "steps", 1, 1 + bodies.STEPS))
     return 1000 * median(delays)
-
-
-def signal(client: Client, size: Size) -> float:
-    return _signal_ms(client, [0] * size.signals)
 
 
 def idle_latency(client: Client, size: Size) -> float:
@@ -74,7 +70,7 @@ def chat(client: Client, size: Size) -> float:
     return _step_rate(client, "chat", size.chat_steps, bodies.CHAT_STEPS_PER_SLEEP)
 
 
-BY_NAME = {each.__name__: each for each in (steps, children, latency, signal, idle_latency, idle_signal, agent, chat)}
+BY_NAME = {each.__name__: each for each in (steps, children, latency, idle_latency, idle_signal, agent, chat)}
 
 
 def _pauses_secs(size: Size) -> list[float]:

@@ -157,15 +157,15 @@ def test_longer_delay_is_slower(results):
 
 def test_workflows_are_rendered_against_the_fastest_peer_of_each_workload(results):
     systems = {
-        "telha-queue, `def`": [{"steps": rate, "signal": 8} for rate in (100, 600, 9000)],
-        "telha-queue, `linger_secs=30`": [{"signal": 1}],
-        "a": [{"steps": 300, "signal": 4}],
-        "b": [{"steps": 200, "signal": 2}],
+        "telha-queue, `def`": [{"steps": rate, "chat": 100, "signal": 8} for rate in (100, 600, 9000)],
+        "telha-queue, `linger_secs=30`": [{"chat": 800}],
+        "a": [{"steps": 300, "chat": 200}],
+        "b": [{"steps": 200, "chat": 400}],
     }
     report.publish("workflows", {"rounds": {"directory": systems}, "skipped": ["c"], "run": RUN})
     page = words(results / "workflows.md")
-    assert "`def` | 600 (2.00x) | 8.00 (0.25x), **slower** |" in page
-    assert "`linger_secs=30` | | 1.00 (2.00x) | | a | 300 | 4.00 |" in page
+    assert "`def` | 600 (2.00x) | 100 (0.25x), **slower** | | telha-queue" in page
+    assert "`linger_secs=30` | | 800 (2.00x) | | a | 300 | 200 |" in page
     assert "not measured: c." in page
     assert "| directory: a workflow's steps | 600 (2.00x) | | 300 (a) |" in words(published.README)
     assert "results/workflows.md) | 9.8.7 |" in words(published.PAGE)
@@ -176,12 +176,14 @@ def test_delays_are_rendered_for_both_setups_and_keep_the_other_results(results)
         return [{"latency": each, "signal": 10} for each in delays_ms]
 
     before = published.read("workflows")
-    setups = {"a worker": {"telha-queue, `def`": rounds(1, 8, 90), "a": rounds(160)}, "the caller": {"a": rounds(2)}}
+    in_worker = {"telha-queue, `def`": rounds(1, 8, 90), "a": rounds(160), "telha-queue, `async def`": rounds(16)}
+    setups = {"a worker": in_worker, "the caller": {"a": rounds(2)}}
     first_word = {"directory": [{"suspended": {"line": 5, "word": each}} for each in (9, 12, 300)]}
     delays = {"rounds": {"directory": setups}, "first_word": first_word, "skipped": ["c"], "run": RUN}
     report.publish("workflows", {"delays": delays})
     page = words(results / "workflows.md")
     assert "`def` | a worker | 8.00 | 10.00 | | a | a worker | 160 (20.00x) | 10.00 (1.00x), level |" in page
+    assert "`async def` | a worker | 16.00 | 10.00 |" in page
     assert "| a | the caller | 2.00 (0.25x), **telha-queue is slower** |" in page
     assert "| directory, suspended | 5.00 | 12.00 | 2.40 |" in page
     assert "not measured: c. Measured at version 9.8.7" in page

@@ -77,12 +77,16 @@ def test_idle_samples_meet_each_phase_of_a_poll_and_omit_their_pauses(workload, 
 
 
 def test_delays_are_grouped_by_setup(monkeypatch):
-    installed = ["def", "unhinged", "unhinged-worker"]
+    installed = ["def", "async", "unhinged", "unhinged-worker"]
     monkeypatch.setattr(comparison, "find_installed", lambda *_: (installed, ["unhinged 1"] * 2))
     monkeypatch.setattr(delays, "measure", lambda engine, name, *_: name)
     monkeypatch.setattr(first_word, "measure", lambda engine, _: engine)
     setups = {
-        IN_WORKER: {"telha-queue, `def`": ["def"], "unhinged": ["unhinged-worker"]},
+        IN_WORKER: {
+            "telha-queue, `def`": ["def"],
+            "telha-queue, `async def`": ["async"],
+            "unhinged": ["unhinged-worker"],
+        },
         IN_CALLER: {"unhinged": ["unhinged"]},
     }
     assert delays.run([DIRECTORY], [*delays.COMPARED], QUICK, sys.executable) == {
