@@ -18,6 +18,13 @@ def tables(name: str) -> list[str]:
     return blocks + _conditions(name)
 
 
+def celery() -> list[str]:
+    """Return the page on Celery. It omits the rates on Redis, which the comparison of task queues publishes."""
+    results = unpack(*read("celery").values())
+    rows = ([result.label, text.pair(result)[0], _ratio(result)] for result in results)
+    return [text.table(["workload", f"on {text.SUBJECT}", "times as fast as on Redis"], *rows), *_conditions("celery")]
+
+
 def table(results: list[Measurement]) -> str:
     rows = ([result.label, text.value(result), text.bound(result), text.details(result)] for result in results)
     return text.table(["Benchmark", "Result", "Bound", "Details"], *rows)
@@ -27,9 +34,12 @@ def _comparison_table(results: list[Measurement]) -> str:
     rows = []
     for result in results:
         ours, theirs = text.pair(result)
-        ratio = text.number(result.value) + (f" ({result.detail})" if result.detail else "")
-        rows.append([result.label, ours, f"{theirs} ({result.peer})", ratio + text.verdict(result.value)])
+        rows.append([result.label, ours, f"{theirs} ({result.peer})", _ratio(result)])
     return text.table(["workload", text.SUBJECT, "other queue", "times as fast"], *rows)
+
+
+def _ratio(result: Measurement) -> str:
+    return text.number(result.value) + (f" ({result.detail})" if result.detail else "") + text.verdict(result.value)
 
 
 def _conditions(name: str) -> list[str]:

@@ -34,7 +34,8 @@ def render() -> dict[Path, str]:
 def _sections() -> dict[Path, dict[str, list[str]]]:
     embedded, processes = (read("peers")[part] for part in ("embedded", "processes"))
     results = {
-        **{name: measurements.tables(name) for name in ("web", "postgres", "celery", "embedded")},
+        **{name: measurements.tables(name) for name in ("web", "postgres", "embedded")},
+        "celery": measurements.celery(),
         "batching": batching.memory(read("batching")),
         "fleet": workers.fleet(read("fleet")),
         "reaction": workers.reaction(read("reaction")),

@@ -8,9 +8,9 @@ from bench.published import Data
 from bench.render import text
 
 COSTS = {
-    "rate": "jobs/s",
+    "rate": "jobs/s through the proxy",
     "cpu_us": "server CPU µs per job",
-    "wal_bytes": "WAL bytes per job",
+    "wal_bytes": "WAL bytes per empty task",
     "connections": "connections",
 }
 REACTIONS = {

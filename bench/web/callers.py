@@ -15,7 +15,7 @@ from bench.peers.protocol import expect
 from bench.web import CALLERS
 
 
-async def from_coroutines(call: Callable[[int], Awaitable[object]], deadline: float, callers: int = CALLERS) -> int:
+async def from_coroutines(call: Callable[[int], Awaitable[object]], deadline: float) -> int:
     """Return the number of calls. Each caller makes at least one, and passes its own number."""
 
     async def repeat(caller: int) -> int:
@@ -25,7 +25,7 @@ async def from_coroutines(call: Callable[[int], Awaitable[object]], deadline: fl
             calls += 1
         return calls
 
-    return sum(await asyncio.gather(*map(repeat, range(callers))))
+    return sum(await asyncio.gather(*map(repeat, range(CALLERS))))
 
 
 async def from_threads(call: Callable[[int], object], deadline: float) -> int:
@@ -48,7 +48,6 @@ async def measure(app: ModuleType, secs: float, names: list[str]) -> dict[str, f
 
     workloads = {
         "results": lambda deadline: from_coroutines(check_result, deadline),
-        "lone": lambda deadline: from_coroutines(app.send, deadline, callers=1),
         "coroutines": lambda deadline: from_coroutines(app.send, deadline),
         "scopes": lambda deadline: from_coroutines(app.send_scoped, deadline),
         "threads": lambda deadline: from_threads(app.send_blocking, deadline),

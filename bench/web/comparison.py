@@ -17,7 +17,6 @@ COMPARISONS = {
     "coroutines": (f"enqueue, {CALLERS} coroutines", _BOTH_ENGINES),
     "scopes": (f"enqueue, {CALLERS} coroutines with a scope each", _BOTH_ENGINES),
     "threads": (f"enqueue, {CALLERS} threads", _BOTH_ENGINES),
-    "lone": ("enqueue, one coroutine", _BOTH_ENGINES),
     "results": (f"enqueue and result, {CALLERS} coroutines", [(DIRECTORY, TASKIQ), (POSTGRES, TASKIQ)]),
     "p50": (f"FastAPI at {REQUESTS_PER_SEC} requests/s, p50", _BOTH_ENGINES),
     "p99": (f"FastAPI at {REQUESTS_PER_SEC} requests/s, p99", _BOTH_ENGINES),

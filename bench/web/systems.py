@@ -25,7 +25,7 @@ class System(NamedTuple):
     app: str
     """Its module in apps/."""
     store: Callable[[Path], AbstractContextManager[str]]
-    enqueues: Sequence[str] = ("lone", "coroutines")
+    enqueues: Sequence[str] = ("coroutines",)
     """The workloads of callers.py that run without a worker."""
     result_worker: str = ""
     """Python's arguments to start the worker whose results are awaited."""
@@ -53,7 +53,7 @@ def _redis(directory: Path) -> Iterator[str]:
 
 _WORKER = "telha_queue.cli worker {app}:app"
 DIRECTORY = System(
-    "directory", "telha", _directory, ("lone", "coroutines", "scopes", "threads"), f"{_WORKER} --concurrency {CALLERS}"
+    "directory", "telha", _directory, ("coroutines", "scopes", "threads"), f"{_WORKER} --concurrency {CALLERS}"
 )
 POSTGRES = DIRECTORY._replace(name="PostgreSQL", store=_postgres)
 TASKIQ = System("taskiq", "taskiq", _redis, result_worker="taskiq worker {app}:broker --workers 1 --log-level WARNING")

@@ -148,6 +148,12 @@ def test_difference_within_the_noise_is_level(ratio, mark):
     assert verdict(ratio) == mark
 
 
+def test_celery_page_has_the_ratio_to_redis_but_not_its_rate(results):
+    publish("celery", [advantage("work", "Redis", [1554], [777])])
+    assert "| work | 1,554/s | 2.00" in words(results / "celery.md")
+    assert "777" not in words(results / "celery.md")
+
+
 def test_longer_delay_is_slower(results):
     secs = {"slow": 1.25, "fast": 0.0005}
     publish("web", [advantage("work", peer, [0.002], [each], is_delay=True) for peer, each in secs.items()])
