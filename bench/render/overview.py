@@ -1,4 +1,7 @@
-"""The README's headline, and the sections of the performance page that combine several benchmarks."""
+"""The README's headline, and the sections of the performance page that combine several benchmarks.
+
+Each quantity is read from one benchmark, even if another measures it too in order to compute a ratio.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,11 @@ STORES = {"directory": "`sync`", "postgres": "PostgreSQL"}
 DRAINS = {"small tasks": "small, {}: drain", "20 kB documents": "document, {}: drain"}
 ENQUEUES = {"enqueues, one at a time": "small, {}: single enqueue", "enqueues, in bulk": "small, {}: bulk enqueue"}
 PRODUCTION = "small tasks in the `production` case"
-FEATURES = {PRODUCTION: "production", "a workflow's children": "gather", "a workflow's steps": "steps"}
+FEATURES = {PRODUCTION: "production"}
+STEPS = "a workflow's steps"
+WORKFLOWS = {"a workflow's children": "children", STEPS: "steps"}
+FIRST_WORD = "delay to an answer's first word"
+UNITS = "rate per second, or delay"
 OTHERS = {
     "web": "Concurrent enqueues and FastAPI, against taskiq and pgqueuer",
     "workflows": "Workflows, against Restate, DBOS, Absurd and unhinged",
@@ -32,13 +39,13 @@ def headline() -> list[str]:
             peers += [each for each in results["figures"][label.format(store)] if each not in batching.OURS]
         rows.append([f"{ENGINES[engine]}: {PRODUCTION}", _feature(engine, FEATURES[PRODUCTION]), "", ""])
     rounds = read("workflows")["rounds"]["directory"]
-    rows.append(["directory: a workflow's steps", *workflows.against_fastest(rounds, "steps", batching.OURS)])
+    rows.append([f"directory: {STEPS}", *workflows.against_fastest(rounds, WORKFLOWS[STEPS], batching.OURS)])
+    rows += [[f"{ENGINES[engine]}: {FIRST_WORD}", "", _first_word(engine), ""] for engine in STORES]  # it is async
     peers += [each for each in rounds if not each.startswith(text.SUBJECT)]
-    conditions = _conditions("batching", "features", "workflows")
     return [
         "![Bar chart of each queue's rates for small tasks and documents](bench/results/batching.svg)",
-        text.table(["per second", *batching.COLUMNS], *rows),
-        f"Compared with {text.join(peers or ['no other queue'])}. {conditions}",
+        text.table([UNITS, *batching.COLUMNS], *rows),
+        f"Compared with {text.join(peers or ['no other queue'])}. {_conditions()}",
     ]
 
 
@@ -58,11 +65,12 @@ def headline_chart() -> str:
 def application() -> list[str]:
     rows = [
         [name, *(cell(engine, key) for engine in STORES)]
-        for names, cell in ((DRAINS, _compared), (FEATURES, _feature), (ENQUEUES, _compared))
+        for names, cell in ((DRAINS, _compared), (FEATURES, _feature), (WORKFLOWS, _workflow), (ENQUEUES, _compared))
         for name, key in names.items()
     ]
-    head = ["per second", *(ENGINES[engine] for engine in STORES)]
-    return [text.table(head, *rows), _conditions("batching", "features")]
+    rows.append([FIRST_WORD, *map(_first_word, STORES)])
+    head = [UNITS, *(ENGINES[engine] for engine in STORES)]
+    return [text.table(head, *rows), _conditions()]
 
 
 def other_results() -> list[str]:
@@ -84,12 +92,24 @@ def _feature(engine: str, case: str) -> str:
     return _rate(read("features")["rates"][engine].get(case))
 
 
+def _workflow(engine: str, workload: str) -> str:
+    rounds = read("workflows")["rounds"].get(ENGINES[engine], {}).get(batching.OURS[0])
+    return text.number(median(each[workload] for each in rounds)) if rounds else "not measured"
+
+
+def _first_word(engine: str) -> str:
+    """Return the delay of a workflow that is suspended while it waits, which is the default."""
+    rounds = read("workflows")["delays"]["first_word"].get(ENGINES[engine])
+    return f"{text.number(median(each['suspended']['word'] for each in rounds))} ms" if rounds else "not measured"
+
+
 def _rate(rounds: list[int] | None) -> str:
     return f"{median(rounds):,.0f}" if rounds else "not measured"
 
 
-def _conditions(*benchmarks: str) -> str:
-    runs = [read(name)["run"] for name in benchmarks]
+def _conditions() -> str:
+    sources = (read("batching"), read("features"), read("workflows"), read("workflows")["delays"])
+    runs = [results["run"] for results in sources]
     versions = text.join(run["version"] for run in runs)
     machines = text.join("{cores} cores of {cpu}".format_map(run) for run in runs)
     warning = f" ({text.BUSY})" if any(map(text.is_busy, runs)) else ""

@@ -53,6 +53,6 @@ def _sections() -> dict[Path, dict[str, list[str]]]:
         **{published.RESULTS / f"{name}.md": {"results": blocks} for name, blocks in results.items()},
         published.RESULTS / "workflows.md": {
             "results": workflows.tables(read("workflows")),
-            "delays": workflows.delay_tables(read("workflows").get("delays")),
+            "delays": workflows.delay_tables(read("workflows")["delays"]),
         },
     }

@@ -21,9 +21,7 @@ def tables(results: Data) -> list[str]:
     return [*blocks, f"Measured at {text.conditions(results['run'])}."]
 
 
-def delay_tables(results: Data | None) -> list[str]:
-    if results is None:
-        return ['There are no results yet; `make bench-workflows ARGS="--delays"` measures them.']
+def delay_tables(results: Data) -> list[str]:
     blocks = [_delays(store, setups) for store, setups in results["rounds"].items() if any(setups.values())]
     if results["first_word"]:
         blocks.append(_first_word(results["first_word"]))

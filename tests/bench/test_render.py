@@ -20,8 +20,9 @@ from bench.peers import adapters, rounds
 from bench.peers import report as peers_report
 from bench.peers.measure import Timing
 from bench.peers.processes import section
-from bench.render import pages
+from bench.render import batching, overview, pages
 from bench.render.text import verdict
+from tests.checks.pages import table
 
 RUN = {
     "version": "9.8.7",
@@ -56,6 +57,15 @@ def publish(name, rows, part="all", run=RUN):
 def test_pages_are_up_to_date():
     for page, text in pages.render().items():
         assert page.read_text() == text, "run python -m bench render"
+
+
+def test_readme_and_reference_show_the_same_figures():
+    reference = {row[overview.UNITS]: row for row in table(published.PAGE.read_text(), overview.UNITS)}
+    for row in table(published.README.read_text(), overview.UNITS):
+        store, quantity = row[overview.UNITS].split(": ")
+        sync_cell, async_cell = (row[column] for column in batching.OURS)
+        figure, _, _ratio = (sync_cell or async_cell).partition(" (")
+        assert figure == reference[quantity][store], f"{store}: {quantity}"
 
 
 def test_ratio_and_mark_follow_the_figures_shown(results):
@@ -109,11 +119,11 @@ def test_batching_results_are_rendered_against_the_fastest_peer(results):
 
 def test_feature_costs_are_ratios_of_medians(results):
     rates = {
-        "directory": {"plain": [1000, 9000, 2000], "gather": [300, 1, 400]},
-        "postgres": {"plain": [100, 100, 100], "gather": [5, 5, 5]},
+        "directory": {"plain": [1000, 9000, 2000], "gather": [300, 1, 400], "production": [700, 1, 800]},
+        "postgres": {"plain": [100, 100, 100], "gather": [5, 5, 5], "production": [9, 9, 9]},
     }
     report.publish("features", {"rates": rates, "run": RUN})
-    assert "| a workflow's children | 300 | 5 |" in words(published.PAGE)
+    assert "| small tasks in the `production` case | 700 | 9 |" in words(published.PAGE)
     assert "an empty task | 1.00 | 1.00 |" in words(published.COSTS)
     assert "| 0.15 | 0.05 | not measured |" in words(published.COSTS)
 
@@ -163,17 +173,18 @@ def test_longer_delay_is_slower(results):
 
 def test_workflows_are_rendered_against_the_fastest_peer_of_each_workload(results):
     systems = {
-        "telha-queue, `def`": [{"steps": rate, "chat": 100, "signal": 8} for rate in (100, 600, 9000)],
+        "telha-queue, `def`": [{"steps": rate, "children": 500, "chat": 100, "signal": 8} for rate in (100, 600, 9000)],
         "telha-queue, `linger_secs=30`": [{"chat": 800}],
         "a": [{"steps": 300, "chat": 200}],
         "b": [{"steps": 200, "chat": 400}],
     }
     report.publish("workflows", {"rounds": {"directory": systems}, "skipped": ["c"], "run": RUN})
     page = words(results / "workflows.md")
-    assert "`def` | 600 (2.00x) | 100 (0.25x), **slower** | | telha-queue" in page
-    assert "`linger_secs=30` | | 800 (2.00x) | | a | 300 | 200 |" in page
+    assert "`def` | 600 (2.00x) | 500 | 100 (0.25x), **slower** | | telha-queue" in page
+    assert "`linger_secs=30` | | | 800 (2.00x) | | a | 300 | | 200 |" in page
     assert "not measured: c." in page
     assert "| directory: a workflow's steps | 600 (2.00x) | | 300 (a) |" in words(published.README)
+    assert "| a workflow's children | 500 | not measured | | a workflow's steps | 600 |" in words(published.PAGE)
     assert "results/workflows.md) | 9.8.7 |" in words(published.PAGE)
 
 
@@ -192,6 +203,9 @@ def test_delays_are_rendered_for_both_setups_and_keep_the_other_results(results)
     assert "`async def` | a worker | 16.00 | 10.00 |" in page
     assert "| a | the caller | 2.00 (0.25x), **telha-queue is slower** |" in page
     assert "| directory, suspended | 5.00 | 12.00 | 2.40 |" in page
+    assert "| directory: delay to an answer's first word | | 12.00 ms | |" in words(published.README)
+    assert "| delay to an answer's first word | 12.00 ms | not measured |" in words(published.PAGE)
+    assert "and 9.8.7 on" in words(published.README)
     assert "not measured: c. Measured at version 9.8.7" in page
     assert published.read("workflows") == before | {"delays": delays}
 
