@@ -17,7 +17,7 @@ import pytest
 from telha_queue import App
 from telha_queue.engines.postgres import clock, database
 from telha_queue.engines.postgres.notifications import READY, Notifications
-from telha_queue.errors import BacklogFull, ServerUnreachable
+from telha_queue.errors import BacklogFull, ServerUnreachable, TooBusy
 from telha_queue.facade import combining
 from tests.polling import TIMEOUT_SECS, run_ready_tasks, wait_until
 from tests.postgres.activity import disconnect, wait_until_blocked
@@ -42,7 +42,10 @@ class Producer:
         self.warm_up()
 
     def warm_up(self):
-        """Prepare both statements, and let the caller count as alone."""
+        """Open a second connection if there is room, prepare both statements, and let the caller count as alone."""
+        pool = self.engine.database._pool
+        with suppress(TooBusy):
+            pool.run(lambda _: pool.run(bool, 0), TIMEOUT_SECS)
         for text in ("", LARGE) * 2:
             self.enqueue(WARM_UP + text)
 
@@ -213,6 +216,20 @@ def test_a_blocked_loop_leaves_a_connection_for_other_calls(postgres_url, pool_s
             threads.submit(asyncio.run, producer.task.enqueue_async("c")).result(TIMEOUT_SECS)
         producer.run(call)
         assert producer.texts() == ["a", "b", "c"]
+
+
+def test_a_loop_does_not_hold_the_only_connection_that_the_server_allows(postgres, postgres_url, postgres_schema):
+    with closing(App(postgres_url)) as owner:
+        owner.queue.ready_count()
+    role = f"limited_{postgres_schema}"
+    rights = "IN ROLE pg_read_all_data, pg_write_all_data"
+    postgres.execute(f"CREATE ROLE {role} LOGIN PASSWORD 'p' CONNECTION LIMIT 1 {rights}")
+    with closing(Producer(postgres.url(schema=postgres_schema, user=role, password="p"), True)) as producer:
+        call = producer.begin("a")
+        producer.task.enqueue("b")
+        producer.run(call)
+        assert (producer.loop_sent(), sorted(producer.texts())) == (False, ["a", "b"])
+    postgres.execute(f"DROP ROLE {role}")
 
 
 @pytest.mark.parametrize("is_declined", [False, True], ids=["stored", "declined"])
