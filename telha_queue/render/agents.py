@@ -24,16 +24,17 @@ _PROMPT_CHARS = 2000
 _EXTRAS = "telha"
 """The key of the adapter's own fields."""
 _OUTCOMES = {
-    "tool_return": "returned",
-    "tool_content_result": "returned",
-    "tool_return_with_raw_content": "returned",
-    "model_retry": "rejected",
-    "validation_error": "rejected",
-    "tool_failed": "failed",
-    "run_cancelled": "cancelled",
-    "approval_required": "asked for approval",
-    "call_deferred": "deferred",
+    "tool_return": ("returned", "result"),
+    "tool_content_result": ("returned", "result"),
+    "tool_return_with_raw_content": ("returned", "result"),
+    "model_retry": ("rejected", "message"),
+    "validation_error": ("rejected", "errors"),
+    "tool_failed": ("failed", "message"),
+    "run_cancelled": ("cancelled", "message"),
+    "approval_required": ("asked for approval", "metadata"),
+    "call_deferred": ("deferred", "metadata"),
 }
+"""By the stored kind: the outcome, and a field that tells it from another step's value with such a kind."""
 _EARLY_ENDS = {"length": "cut off at the token limit", "content_filter": "stopped by a content filter"}
 _ENCODER = json.JSONEncoder(ensure_ascii=False)
 
@@ -172,14 +173,13 @@ def _rejection(fields: dict[str, Any]) -> Rejection:
 
 
 def _tool(value: dict[str, Any], *, is_validator: bool) -> AgentStep | None:
-    if (outcome := _OUTCOMES.get(_str(value.get("kind")))) is None:
+    outcome, field = _OUTCOMES.get(_str(value.get("kind")), ("", None))
+    if field not in value:
         return None
     if outcome != "returned":
         text = _str(value.get("message")) or "; ".join(
             map(describe_problem, _dicts(value.get("errors"))[:_LISTED_CALLS])
         )
-    elif "result" not in value:
-        return None
     elif is_validator and value["result"] is None:
         text = ""
     else:

@@ -53,7 +53,7 @@ def test_reply_counts_its_failed_attempts_and_says_why_it_ended():
         ({"errors": [{"loc": ["a", 0], "msg": "bad"}], "kind": "validation_error"}, ("rejected", "a.0: bad")),
         ({"message": "broke", "kind": "tool_failed"}, ("failed", "broke")),
         ({"metadata": None, "kind": "approval_required"}, ("asked for approval", "")),
-        ({"kind": "call_deferred"}, ("deferred", "")),
+        ({"metadata": None, "kind": "call_deferred"}, ("deferred", "")),
     ],
 )
 def test_tool_outcomes(value, expected):
@@ -64,6 +64,8 @@ def test_other_values_are_not_recognized():
     assert read(reply("a"), name="ask") is NOT_AN_AGENT
     for value in [], "text", {"kind": "later"}, {"kind": "tool_return"}, {"kind": "response"}, {"reply": 1}:
         assert read(value) is NOT_AN_AGENT
+    for kind in "validation_error", "tool_failed", "approval_required":
+        assert read({"kind": kind, "field": "email"}) is NOT_AN_AGENT
     for raw in b"{", b"{\xff", b'{"a":' * 99_999, json.dumps(reply("x" * agents.MAX_VALUE_BYTES)).encode():
         assert agents.read_step("a: b", raw, None) is NOT_AN_AGENT
 
