@@ -27,6 +27,7 @@ class Arrivals:
         found = [item for item in self.items if item != self.missing]
         self.expected = [(name, item) for item in found for name in self.branches[item] + self.body]
         self.failing = set(random.sample(self.expected, random.randint(0, 2)))
+        self.may_queue_behind_new_step = bool(self.failing) and self.limit < len(self.items)
         if self.missing:
             self.expected.append(("report", self.missing))
 
@@ -54,6 +55,8 @@ class Arrivals:
 
     async def flow_function(self, flow):
         items = self.random.sample(self.items, len(self.items))  # `as_completed` starts coroutines in any order
+        if self.may_queue_behind_new_step:
+            items.sort()
         semaphore = asyncio.Semaphore(self.limit)
         tasks = [asyncio.create_task(self.branch(flow, semaphore, item)) for item in items]
         collected = []
@@ -207,6 +210,40 @@ def saving_as_completed(calls):
 def test_as_completed_saves_each_item_once(queue, clock):
     record = finish(Run(queue, saving_as_completed(calls := Calls())), clock)
     assert (record.state, record.attempts, calls) == (JobState.COMPLETED, 0, [2, 1, 0])
+
+
+async def fetch_and_fan_out(flow, fetch, item):
+    await flow.step("prepare", int, item)
+    await asyncio.gather(flow.step("fetch", fetch, item), flow.step("count", int, item))
+    return item
+
+
+async def fetch_and_check(flow, fetch, item):
+    await flow.step("fetch", fetch, item)
+    if item == 1:
+        raise LookupError
+    return item
+
+
+@pytest.mark.parametrize("branch", [fetch_and_fan_out, fetch_and_check])
+def test_branch_keeps_its_place_with_tasks_or_an_error_of_its_own(queue, clock, branch):
+    orders = []
+
+    async def flow_function(flow):
+        turns, arrived = [asyncio.Event() for _ in range(4)], []
+        turns[3].set()
+        tasks = [asyncio.create_task(branch(flow, lambda item: turns[item].wait(), item)) for item in range(4)]
+        for arrival in asyncio.as_completed(tasks):
+            try:
+                arrived.append(await arrival)
+            except LookupError:
+                arrived.append(1)
+            turns[arrived[-1] - 1].set()
+        orders.append(arrived)
+        await flow.sleep("pause", 1)
+
+    finish(Run(queue, flow_function), clock)
+    assert orders == [[3, 2, 1, 0]] * 2
 
 
 def test_loop_over_wait_makes_no_more_rounds_in_a_replay(queue, clock):
@@ -365,6 +402,19 @@ def test_new_call_does_not_take_the_step_that_a_background_task_has_left(queue, 
         await flow.step("prepare", lambda: calls.errors.update({str(failing): [ConnectionError()]}))
         await (flow.step("notify", calls, "notify") if failing else flow.sleep("pause", 1))
         return await flow.step("status", status)
+
+    finish(run := Run(queue, flow_function), clock)
+    assert run.result() == 1
+
+
+def test_step_with_a_name_of_the_background_task_does_not_keep_its_old_values(queue, clock):
+    calls, times = Calls(finished=[ConnectionError()]), count()
+
+    async def flow_function(flow):
+        await work_while_polling(flow, [next, times], is_cancelled=False)
+        for status in "worked", "finished":
+            await flow.step("status", calls, status)
+        return await flow.step("status", next, times)
 
     finish(run := Run(queue, flow_function), clock)
     assert run.result() == 1

@@ -1,46 +1,69 @@
-"""Lets the branches of a replay end in the order in which their last steps were stored."""
+"""Lets the tasks of a replay end in the order in which their last steps were stored."""
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Coroutine, Iterator
 from contextlib import contextmanager, suppress
+from contextvars import ContextVar
+from dataclasses import dataclass
 from heapq import heappop, heappush
 from math import inf
 from typing import Any, TypeVar
-from weakref import WeakKeyDictionary
+
+from telha_queue.workflows.steps import Step
 
 T = TypeVar("T")
 
 
-class StoredOrder:
-    """Sorts the tasks whose functions return in one iteration of the event loop, as those of a replay do.
+@dataclass(slots=True)
+class _Place:
+    """A task's place in the order. The tasks that it creates share the object, so their steps count too."""
 
-    `asyncio.as_completed` then yields them as it did when their steps ran. Only the end of a task is delayed, so the
-    code of the branches runs in the order of their calls, and no task waits while it holds a lock.
+    number: int = 0
+    """Zero if the task may end at once."""
+
+
+_place: ContextVar[_Place | None] = ContextVar("telha_stored_order_place", default=None)
+
+
+class StoredOrder:
+    """Sorts the tasks whose functions end in one iteration of the event loop, as those of a replay do.
+
+    `asyncio.as_completed` then yields them as it did when their steps ran. Only the end of a task is delayed, so its
+    code runs as early as without this class. It is used only for the tasks that the workflow's own task creates,
+    because a branch may hold a lock while it awaits its own.
     """
 
     def __init__(self) -> None:
-        self._last_numbers: WeakKeyDictionary[asyncio.Task[Any], int] = WeakKeyDictionary()
         self._waiting: list[tuple[int, int, asyncio.Future[None]]] = []
         """A heap. The id of a future precedes it, because futures cannot be compared."""
         self._error_numbers: set[int] = set()
         self._is_wake_scheduled = False
 
-    def record(self, task: asyncio.Task[Any], number: int) -> None:
-        """Record that a task has taken the stored step with this number."""
-        self._last_numbers[task] = number
+    def record(self, step: Step) -> None:
+        """Record a step that the current task has taken or begun. A new step or an error takes time by itself."""
+        if (place := _place.get()) is not None:
+            is_stored_value = step.ended_at is not None and step.exception is None
+            place.number = max(place.number, step.number) if is_stored_value and step.overlaps else 0
 
     async def run(self, coroutine: Coroutine[Any, Any, T]) -> T:
-        """Run the function of the current task, and return its value in the task's turn."""
-        value = await coroutine
-        task = asyncio.current_task()
-        if task is not None and task in self._last_numbers:
-            with suppress(asyncio.CancelledError):  # the function has returned, so it is too late to cancel it
-                await self.turn(self._last_numbers[task])
+        """Run the function of the current task, and pass on its outcome in the task's turn."""
+        _place.set(place := _Place())
+        try:
+            value = await coroutine
+        except Exception:
+            await self._wait_to_end(place)
+            raise
+        await self._wait_to_end(place)
         return value
 
-    async def turn(self, number: int) -> None:
+    async def _wait_to_end(self, place: _Place) -> None:
+        if place.number:
+            with suppress(asyncio.CancelledError):  # the function has ended, so it is too late to cancel it
+                await self.wait_for_turn(place.number)
+
+    async def wait_for_turn(self, number: int) -> None:
         """Return after the callers of this iteration that have lower numbers."""
         future = asyncio.get_running_loop().create_future()
         heappush(self._waiting, (number, id(future), future))
@@ -48,7 +71,7 @@ class StoredOrder:
         await future
 
     @contextmanager
-    def raising(self, number: int) -> Iterator[None]:
+    def holding_back_after(self, number: int) -> Iterator[None]:
         """Hold back the turns that follow a stored error, which takes several iterations to raise."""
         self._error_numbers.add(number)
         try:

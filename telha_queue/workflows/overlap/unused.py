@@ -23,8 +23,9 @@ class UnusedSteps:
     When a stretch ends, its remaining steps stay available to the tasks that began before then. A replay can reach
     that point before a background task has made its calls.
 
-    They are also *kept* for every equal call, until the workflow calls a step with a name that none of them has. A loop
-    whose items arrive in another order thus finds its steps, while the code after the loop gets no outdated value.
+    If the workflow's own task has passed over a step of its own, they are also *kept* for every equal call, until the
+    workflow calls a step with a name that none of them has. A loop whose items arrive in another order thus finds its
+    steps, while the code after the loop gets no outdated value.
     """
 
     def __init__(self) -> None:
@@ -76,8 +77,8 @@ class UnusedSteps:
             self.remove(step)
         return step
 
-    def on_call(self, name: str) -> None:
-        """Give up the kept steps if none of them had this name."""
+    def give_up_unless_named(self, name: str) -> None:
+        """Give up the kept steps, unless one of them had this name."""
         if self._kept and name not in self._kept_names:
             self._kept, self._kept_names = {}, set()
 
@@ -91,7 +92,7 @@ class UnusedSteps:
 
     def end_stretch(self, last_number: int, *, keeps: bool) -> list[Step]:
         """Return the steps that the stretch has left."""
-        if keeps:
+        if keeps and any(step.is_of_own_task for step in self):
             self._kept |= self._current
             self._kept_names |= {step.name for step in self}
         left, self._current, self.after = [*self], {}, last_number
