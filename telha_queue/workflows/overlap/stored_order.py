@@ -42,7 +42,10 @@ class StoredOrder:
         self._is_wake_scheduled = False
 
     def record(self, step: Step) -> None:
-        """Record a step that the current task has taken or begun. A new step or an error takes time by itself."""
+        """Record a step that the current task has taken, begun or stored.
+
+        A step's error is not delayed, because it must cancel the siblings of its task before they begin more steps.
+        """
         if (place := _place.get()) is not None:
             is_stored_value = step.ended_at is not None and step.exception is None
             place.number = max(place.number, step.number) if is_stored_value and step.overlaps else 0
