@@ -47,8 +47,19 @@ class LateToolset(WrapperToolset[Any]):
 
     durable_forwarder: AbstractToolset[Any]
 
+    # A user's wrapper finds this object in place of its own toolset, and may use that one's attributes.
+
+    @property
+    def id(self) -> str | None:
+        return self.wrapped.id
+
+    def __setattr__(self, name: str, value: Any) -> None:
+        if name in ("wrapped", "durable_forwarder"):
+            super().__setattr__(name, value)
+        else:
+            setattr(self.wrapped, name, value)
+
     def __getattr__(self, name: str) -> Any:
-        """A user's wrapper finds this object in place of its own toolset, and may read that one's attributes."""
         if name == "wrapped":  # it is not yet set while the object is being copied
             raise AttributeError(name)
         return getattr(self.wrapped, name)

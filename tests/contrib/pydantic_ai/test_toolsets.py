@@ -132,13 +132,15 @@ def test_wrapper_that_answers_a_call_itself_is_reported_once(queue, caplog):
     assert ["a wrapper toolset has answered a call of 'a'" in each for each in caplog.messages] == [True]
 
 
-def test_wrapper_reads_the_attributes_of_a_late_toolset(queue):
+def test_wrapper_uses_the_attributes_of_a_late_toolset(queue):
     class Counting(WrapperToolset):
         async def call_tool(self, name, tool_args, ctx, tool):
-            return f"{await super().call_tool(name, tool_args, ctx, tool)}/{len(copy(self.wrapped).tools)}"
+            self.wrapped.seen = self.wrapped.id, [*copy(self.wrapped).tools]
+            return await super().call_tool(name, tool_args, ctx, tool)
 
-    toolset = Counting(FunctionToolset([Counted("a").tool]))
-    assert finish(Run(queue, resuming(Script("a").agent().run, toolsets=[toolset]))) == "go a1/1 #2"
+    inner = FunctionToolset([Counted("a").tool], id="shop")
+    assert finish(Run(queue, resuming(Script("a").agent().run, toolsets=[Counting(inner)]))) == "go a1 #2"
+    assert inner.seen == ("shop", ["a"])
 
 
 def test_librarys_own_tools_cause_no_warning(queue, caplog):
