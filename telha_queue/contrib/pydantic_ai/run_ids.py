@@ -12,7 +12,7 @@ from weakref import WeakKeyDictionary
 
 from telha_queue.workflows import AsyncFlow
 from telha_queue.workflows.inputs import value_digest
-from telha_queue.workflows.overlap.calls import branch_position
+from telha_queue.workflows.overlap.calls import branch_position, last_step_lease
 from telha_queue.workflows.overlap.launches import Launch, starting_launch
 
 
@@ -32,8 +32,7 @@ class RunIds:
         """Return the id of the run that the current task is starting, or None for a random one."""
         if not flow._branches.is_in_branch:
             self._own_count += 1
-            # A retry from an earlier step can load a history that has the discarded run, whose id must not recur.
-            return self._derive(f"run {self._own_count} after lease {flow._replay.lease_of_last_value}")
+            return self._derive(f"run {self._own_count}")
         launch = starting_launch()
         # A stored step returns without a wait, so a branch that has taken one only seems to be starting.
         if launch is None or launch.creator() is not flow._branches.own_task or branch_position.get() is not None:
@@ -44,7 +43,8 @@ class RunIds:
         return self._derive(f"run {count + 1} after {earlier}")
 
     def _derive(self, name: str) -> str:
-        self.last = str(uuid5(self._namespace, name))
+        # A retry from an earlier step can load a history that has the discarded run, whose id must not recur.
+        self.last = str(uuid5(self._namespace, f"{name} after lease {last_step_lease.get()}"))
         return self.last
 
     def conversation_id(self, run_id: str) -> str:

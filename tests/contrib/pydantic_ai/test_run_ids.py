@@ -62,7 +62,14 @@ async def in_the_background(flow, ask, is_replay):
     await task
 
 
-@pytest.mark.parametrize("shape", [in_turn, gathered, in_a_group, in_the_background])
+async def beside_a_step(flow, ask, is_replay):
+    task = asyncio.create_task(flow.step("audit", pass_turns, 2))
+    await pass_turns(1)  # only a replay has passed that step by now
+    await ask("a")
+    await task
+
+
+@pytest.mark.parametrize("shape", [in_turn, gathered, in_a_group, in_the_background, beside_a_step])
 def test_ids_are_the_same_in_a_replay_and_differ_between_jobs(queue, shape):
     first, second = ids_by_prompt(queue, shape), ids_by_prompt(queue, shape)
     for prompt, [pair] in first.items():
@@ -140,7 +147,8 @@ def test_each_restart_has_new_ids_although_the_clock_stands_still():
 
 
 @pytest.mark.parametrize(("from_step", "id_count"), [(None, 1), ("save", 1), ("load", 2)])
-def test_only_a_retry_that_repeats_an_earlier_step_gives_a_run_a_new_id(from_step, id_count):
+@pytest.mark.parametrize("call", [lambda run: run, asyncio.create_task], ids=["directly", "in a task"])
+def test_only_a_retry_that_repeats_an_earlier_step_gives_a_run_a_new_id(from_step, id_count, call):
     app, agent, ids, saved = App("unused"), Script().agent(), set(), ["[]"]
     send = Calls(send=[ConnectionError(), Permanent()])
 
@@ -148,7 +156,7 @@ def test_only_a_retry_that_repeats_an_earlier_step_gives_a_run_a_new_id(from_ste
     async def chat(flow: AsyncFlow) -> None:
         await flow.sleep("begin", 1)
         history = ModelMessagesTypeAdapter.validate_json(await flow.step("load", lambda: saved[-1]))
-        result = await agent.run("go", message_history=history)
+        result = await call(agent.run("go", message_history=history))
         ids.add(result.run_id)
         await flow.step("save", lambda: saved.append(result.all_messages_json().decode()))
         await flow.step("send", send, "send")
