@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Coroutine, Iterator
-from contextlib import contextmanager, suppress
+from collections.abc import Awaitable, Coroutine
+from contextlib import suppress
 from contextvars import ContextVar
 from dataclasses import dataclass
 from heapq import heappop, heappush
@@ -50,8 +50,14 @@ class StoredOrder:
             is_stored_value = step.ended_at is not None and step.exception is None
             place.number = max(place.number, step.number) if is_stored_value and step.overlaps else 0
 
-    async def run(self, coroutine: Coroutine[Any, Any, T]) -> T:
-        """Run the function of the current task, and pass on its outcome in the task's turn."""
+    def wrap(self, coroutine: Coroutine[Any, Any, T]) -> Coroutine[Any, Any, T]:
+        """Return a coroutine for a new task, which passes on the outcome of this one in the task's turn."""
+        wrapper = self._run(coroutine)
+        for name in ("__name__", "__qualname__"):  # tracing libraries name a task after its coroutine
+            setattr(wrapper, name, getattr(coroutine, name, type(coroutine).__name__))
+        return wrapper
+
+    async def _run(self, coroutine: Coroutine[Any, Any, T]) -> T:
         _place.set(place := _Place())
         try:
             value = await coroutine
@@ -73,12 +79,11 @@ class StoredOrder:
         self._schedule_wake()
         await future
 
-    @contextmanager
-    def holding_back_after(self, number: int) -> Iterator[None]:
+    async def hold_back_after(self, number: int, raising: Awaitable[None]) -> None:
         """Hold back the turns that follow a stored error, which takes several iterations to raise."""
         self._error_numbers.add(number)
         try:
-            yield
+            await raising
         finally:
             self._error_numbers.discard(number)
             self._schedule_wake()
