@@ -1,6 +1,7 @@
 """The shared memory through which an owner passes payloads, and the socket as its fallback."""
 
 import array
+import ctypes
 import json
 import mmap
 import os
@@ -209,7 +210,8 @@ def test_invalid_request_is_rejected(served, path):
 @pytest.mark.parametrize("size", [1, AREA_BYTES + 1])
 def test_client_reads_neither_an_unsealed_file_nor_beyond_the_area(size):
     near, far = socket.socketpair()
-    with near, far, open(os.memfd_create("unsealed"), "r+b") as file:
+    unsealed = ctypes.CDLL(None).memfd_create(b"unsealed", 0)  # `os` lacks it in conda-forge's Python
+    with near, far, open(unsealed, "r+b") as file:
         file.truncate(AREA_BYTES)
         rights = socket.SOL_SOCKET, socket.SCM_RIGHTS, array.array("i", [file.fileno()])
         far.sendmsg([frame(b"(\2\0\0\0Tm" + size.to_bytes(4, "little"))], [rights])
