@@ -184,6 +184,18 @@ def test_new_item_that_arrives_before_the_stored_ones_stops_the_workflow(queue, 
     assert len(calls) == len(set(calls))
 
 
+def test_loop_in_another_order_also_finds_the_steps_that_are_equal_for_every_item(queue, clock):
+    async def save_and_count(flow, work, item):
+        saved = await save(flow, work, item)
+        await flow.step("count", work, "count")
+        return saved
+
+    calls = Calls(notify=[ConnectionError()])
+    finish(run := Run(queue, collecting(calls, save_and_count, [[*"abc"], [*"cba"]])), clock)
+    assert run.result() == {item: item for item in "abc"}
+    assert calls == ["a", "count", "b", "count", "c", "count", "notify", "notify"]
+
+
 def test_other_order_of_steps_that_did_not_overlap_stops_the_workflow(queue, clock):
     run = Run(queue, collecting(calls := Calls(), save, [[*"ab"], [*"ba"]], together=2), max_attempts=3)
     assert "in another order" in finish(run, clock).last_error
@@ -418,6 +430,39 @@ def test_step_with_a_name_of_the_background_task_does_not_keep_its_old_values(qu
 
     finish(run := Run(queue, flow_function), clock)
     assert run.result() == 1
+
+
+@pytest.mark.parametrize(("first_rounds", "replayed_rounds"), [(2, 0), (2, 1), (4, 0), (4, 1)])
+def test_new_call_does_not_take_a_poll_that_the_replay_has_omitted(queue, clock, first_rounds, replayed_rounds):
+    calls, states = Calls(), {"export": "running", "database": "up"}
+
+    def status(service):
+        calls(service)
+        if service == "database":
+            calls.errors["export"] = [ConnectionError()]
+        return states[service]
+
+    async def flow_function(flow):
+        has_started, may_end = asyncio.Event(), asyncio.Event()
+
+        async def export():
+            has_started.set()
+            await may_end.wait()
+            states["export"] = "done"
+
+        task = asyncio.create_task(flow.step("export", export))
+        if is_first_run := flow.job.record.lease_generation == 1:
+            await has_started.wait()
+        for _ in range(first_rounds if is_first_run else replayed_rounds):
+            await flow.step("status", status, "export")
+        may_end.set()
+        await task
+        await flow.step("status", status, "database")
+        return await flow.step("status", status, "export")
+
+    finish(run := Run(queue, flow_function), clock)
+    assert run.result() == "done"
+    assert calls == ["export"] * first_rounds + ["database", "export", "export"]
 
 
 @pytest.mark.parametrize("has_error", [False, True])

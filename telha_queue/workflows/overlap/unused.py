@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Iterator
 
 from telha_queue.workflows.inputs import join_digest
@@ -25,7 +25,8 @@ class UnusedSteps:
 
     If the workflow's own task has passed over a step of its own, they are also *kept* for every equal call, until the
     workflow calls a step with a name that none of them has. A loop whose items arrive in another order thus finds its
-    steps, while the code after the loop gets no outdated value.
+    steps, while the code after the loop gets no outdated value. Passing over a step that the stretch has stored several
+    times keeps nothing: a loop that polls omits such steps in a replay, and their values are outdated.
     """
 
     def __init__(self) -> None:
@@ -36,6 +37,8 @@ class UnusedSteps:
         self._by_identity: dict[Identity, deque[Step]] = {}
         self._current: dict[int, Step] = {}
         """By the id of the object."""
+        self._times_stored: Counter[Identity] = Counter()
+        """Counts the steps of the current stretch, including those that calls have taken."""
         self._kept: dict[int, Step] = {}
         self._kept_names: set[str] = set()
 
@@ -48,7 +51,9 @@ class UnusedSteps:
 
     def add(self, step: Step) -> None:
         """Add the next stored step."""
-        self._by_identity.setdefault(identity_of(step), deque()).append(step)
+        identity = identity_of(step)
+        self._by_identity.setdefault(identity, deque()).append(step)
+        self._times_stored[identity] += 1
         self._current[id(step)] = step
         if step.ended_at is None:
             self.open_step = step
@@ -92,8 +97,9 @@ class UnusedSteps:
 
     def end_stretch(self, last_number: int, *, keeps: bool) -> list[Step]:
         """Return the steps that the stretch has left."""
-        if keeps and any(step.is_of_own_task for step in self):
+        if keeps and any(step.is_of_own_task and self._times_stored[identity_of(step)] == 1 for step in self):
             self._kept |= self._current
             self._kept_names |= {step.name for step in self}
+        self._times_stored.clear()
         left, self._current, self.after = [*self], {}, last_number
         return left
