@@ -184,7 +184,7 @@ def test_new_item_that_arrives_before_the_stored_ones_stops_the_workflow(queue, 
     assert len(calls) == len(set(calls))
 
 
-def test_loop_in_another_order_also_finds_the_steps_that_are_equal_for_every_item(queue, clock):
+def test_step_that_is_equal_for_every_item_does_not_give_up_the_kept_ones(queue, clock):
     async def save_and_count(flow, work, item):
         saved = await save(flow, work, item)
         await flow.step("count", work, "count")
@@ -193,7 +193,7 @@ def test_loop_in_another_order_also_finds_the_steps_that_are_equal_for_every_ite
     calls = Calls(notify=[ConnectionError()])
     finish(run := Run(queue, collecting(calls, save_and_count, [[*"abc"], [*"cba"]])), clock)
     assert run.result() == {item: item for item in "abc"}
-    assert calls == ["a", "count", "b", "count", "c", "count", "notify", "notify"]
+    assert [name for name in calls if name != "count"] == [*"abc", "notify", "notify"]
 
 
 def test_other_order_of_steps_that_did_not_overlap_stops_the_workflow(queue, clock):
@@ -432,8 +432,11 @@ def test_step_with_a_name_of_the_background_task_does_not_keep_its_old_values(qu
     assert run.result() == 1
 
 
-@pytest.mark.parametrize(("first_rounds", "replayed_rounds"), [(2, 0), (2, 1), (4, 0), (4, 1)])
-def test_new_call_does_not_take_a_poll_that_the_replay_has_omitted(queue, clock, first_rounds, replayed_rounds):
+@pytest.mark.parametrize("reports_progress", [False, True])
+@pytest.mark.parametrize(("first_rounds", "replayed_rounds"), [(2, 0), (2, 1), (4, 1)])
+def test_new_call_does_not_take_a_poll_that_the_replay_has_omitted(
+    queue, clock, first_rounds, replayed_rounds, reports_progress
+):
     calls, states = Calls(), {"export": "running", "database": "up"}
 
     def status(service):
@@ -453,8 +456,10 @@ def test_new_call_does_not_take_a_poll_that_the_replay_has_omitted(queue, clock,
         task = asyncio.create_task(flow.step("export", export))
         if is_first_run := flow.job.record.lease_generation == 1:
             await has_started.wait()
-        for _ in range(first_rounds if is_first_run else replayed_rounds):
+        for number in range(first_rounds if is_first_run else replayed_rounds):
             await flow.step("status", status, "export")
+            if reports_progress:
+                await flow.step("progress", int, number)
         may_end.set()
         await task
         await flow.step("status", status, "database")

@@ -25,8 +25,10 @@ class UnusedSteps:
 
     If the workflow's own task has passed over a step of its own, they are also *kept* for every equal call, until the
     workflow calls a step with a name that none of them has. A loop whose items arrive in another order thus finds its
-    steps, while the code after the loop gets no outdated value. Passing over a step that the stretch has stored several
-    times keeps nothing: a loop that polls omits such steps in a replay, and their values are outdated.
+    steps, while the code after the loop gets no outdated value.
+
+    A step that has an equal in its stretch is never kept, because a call cannot say which of them it means. A loop
+    that polls leaves such steps in a replay, and their values are outdated.
     """
 
     def __init__(self) -> None:
@@ -83,7 +85,7 @@ class UnusedSteps:
         return step
 
     def give_up_unless_named(self, name: str) -> None:
-        """Give up the kept steps, unless one of them had this name."""
+        """Give up the kept steps, unless a step that their stretch has left had this name."""
         if self._kept and name not in self._kept_names:
             self._kept, self._kept_names = {}, set()
 
@@ -97,8 +99,9 @@ class UnusedSteps:
 
     def end_stretch(self, last_number: int, *, keeps: bool) -> list[Step]:
         """Return the steps that the stretch has left."""
-        if keeps and any(step.is_of_own_task and self._times_stored[identity_of(step)] == 1 for step in self):
-            self._kept |= self._current
+        unique = {id(step): step for step in self if self._times_stored[identity_of(step)] == 1}
+        if keeps and any(step.is_of_own_task for step in unique.values()):
+            self._kept |= unique
             self._kept_names |= {step.name for step in self}
         self._times_stored.clear()
         left, self._current, self.after = [*self], {}, last_number
