@@ -138,7 +138,10 @@ static int begin_call(const char *call, const char *path) {
   return 0;
 }
 
-static int is_torn(void) { return call_number == fault_at && (kill_mode == TORN || fault_errno == ENOSPC); }
+/* A full disk tears only a write that it fails. A short write would otherwise be a second fault. */
+static int is_torn(int fails) {
+  return call_number == fault_at && (kill_mode == TORN || (fails && fault_errno == ENOSPC));
+}
 
 static long end_call(long result) {
   if (kill_mode != NO_KILL && call_number == fault_at) kill(getpid(), SIGKILL);
@@ -236,7 +239,7 @@ static ssize_t do_write(int fd, const void *data, size_t size, int64_t offset) {
   if (refused_direct && refuses_direct("write", syscall(SYS_fcntl, fd, F_GETFL))) return -1;
   const int fail = begin_call("write", fd_paths[fd]);
   const int64_t from = offset >= 0 ? offset : (int64_t)syscall(SYS_lseek, fd, 0, SEEK_CUR);
-  const size_t write_bytes = is_torn() ? size / 2 : fail ? 0 : size;
+  const size_t write_bytes = is_torn(fail) ? size / 2 : fail ? 0 : size;
   const int error = errno;
   ssize_t result = 0;
   if (write_bytes > 0) {
