@@ -433,9 +433,9 @@ def test_step_with_a_name_of_the_background_task_does_not_keep_its_old_values(qu
 
 
 @pytest.mark.parametrize("reports_progress", [False, True])
-@pytest.mark.parametrize(("first_rounds", "replayed_rounds"), [(2, 0), (2, 1), (4, 1)])
+@pytest.mark.parametrize(("exports", "first_rounds", "replayed_rounds"), [(1, 1, 0), (1, 4, 1), (2, 2, 0), (2, 2, 1)])
 def test_new_call_does_not_take_a_poll_that_the_replay_has_omitted(
-    queue, clock, first_rounds, replayed_rounds, reports_progress
+    queue, clock, exports, first_rounds, replayed_rounds, reports_progress
 ):
     calls, states = Calls(), {"export": "running", "database": "up"}
 
@@ -448,12 +448,12 @@ def test_new_call_does_not_take_a_poll_that_the_replay_has_omitted(
     async def flow_function(flow):
         has_started, may_end = asyncio.Event(), asyncio.Event()
 
-        async def export():
+        async def export(_):
             has_started.set()
             await may_end.wait()
             states["export"] = "done"
 
-        task = asyncio.create_task(flow.step("export", export))
+        tasks = [asyncio.create_task(flow.step("export", export, number)) for number in range(exports)]
         if is_first_run := flow.job.record.lease_generation == 1:
             await has_started.wait()
         for number in range(first_rounds if is_first_run else replayed_rounds):
@@ -461,7 +461,7 @@ def test_new_call_does_not_take_a_poll_that_the_replay_has_omitted(
             if reports_progress:
                 await flow.step("progress", int, number)
         may_end.set()
-        await task
+        await asyncio.gather(*tasks)
         await flow.step("status", status, "database")
         return await flow.step("status", status, "export")
 

@@ -25,10 +25,11 @@ class UnusedSteps:
 
     If the workflow's own task has passed over a step of its own, they are also *kept* for every equal call, until the
     workflow calls a step with a name that none of them has. A loop whose items arrive in another order thus finds its
-    steps, while the code after the loop gets no outdated value.
+    steps, while the code after the loop runs its own.
 
-    A step that has an equal in its stretch is never kept, because a call cannot say which of them it means. A loop
-    that polls leaves such steps in a replay, and their values are outdated.
+    A loop that polls also leaves steps in a replay, but their values are outdated. So a step is not kept if it has an
+    equal in its stretch, or if the stretch has too few steps of other tasks for their order to vary. A single poll
+    beside several such steps looks like an item, and is kept.
     """
 
     def __init__(self) -> None:
@@ -41,6 +42,8 @@ class UnusedSteps:
         """By the id of the object."""
         self._times_stored: Counter[Identity] = Counter()
         """Counts the steps of the current stretch, including those that calls have taken."""
+        self._branch_steps = 0
+        """How many of those steps the workflow's own task did not call."""
         self._kept: dict[int, Step] = {}
         self._kept_names: set[str] = set()
 
@@ -56,6 +59,7 @@ class UnusedSteps:
         identity = identity_of(step)
         self._by_identity.setdefault(identity, deque()).append(step)
         self._times_stored[identity] += 1
+        self._branch_steps += not step.is_of_own_task
         self._current[id(step)] = step
         if step.ended_at is None:
             self.open_step = step
@@ -85,7 +89,7 @@ class UnusedSteps:
         return step
 
     def give_up_unless_named(self, name: str) -> None:
-        """Give up the kept steps, unless a step that their stretch has left had this name."""
+        """Give up the kept steps, unless their stretch ended with an unused step of this name."""
         if self._kept and name not in self._kept_names:
             self._kept, self._kept_names = {}, set()
 
@@ -100,9 +104,9 @@ class UnusedSteps:
     def end_stretch(self, last_number: int, *, keeps: bool) -> list[Step]:
         """Return the steps that the stretch has left."""
         unique = {id(step): step for step in self if self._times_stored[identity_of(step)] == 1}
-        if keeps and any(step.is_of_own_task for step in unique.values()):
+        if keeps and self._branch_steps > 1 and any(step.is_of_own_task for step in unique.values()):
             self._kept |= unique
             self._kept_names |= {step.name for step in self}
-        self._times_stored.clear()
+        self._times_stored, self._branch_steps = Counter(), 0
         left, self._current, self.after = [*self], {}, last_number
         return left
