@@ -187,6 +187,14 @@ def tmpfs_has_room() -> bool:
 
 
 @pytest.fixture
+def default_sigint():
+    """Make SIGINT raise KeyboardInterrupt during a test, and restore the previous handler afterwards."""
+    previous = signal.signal(signal.SIGINT, signal.default_int_handler)
+    yield
+    signal.signal(signal.SIGINT, previous)
+
+
+@pytest.fixture
 def tmpfs_path() -> Iterator[Path]:
     """A temporary directory, on tmpfs if it has room, because opening a store costs about a dozen fsyncs."""
     with tempfile.TemporaryDirectory(prefix="telha-", dir=TMPFS if tmpfs_has_room() else None) as path:

@@ -151,10 +151,8 @@ def test_job_outlives_the_cancelled_wait_that_runs_it(app: App) -> None:
         assert [str(job.state) for job in queue.list()] == ["completed"] * 2
 
 
-def test_loop_survives_ctrl_c(app: App, request: pytest.FixtureRequest) -> None:
-    previous = signal.signal(signal.SIGINT, signal.default_int_handler)
-    request.addfinalizer(lambda: signal.signal(signal.SIGINT, previous))
-
+@pytest.mark.usefixtures("default_sigint")
+def test_loop_survives_ctrl_c(app: App) -> None:
     @app.task()
     async def work(hangs: bool) -> None:
         if hangs:

@@ -289,15 +289,13 @@ def test_ctrl_c_cancels_a_waiting_statement(postgres, postgres_url):
 
 @pytest.mark.matrix
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")
-def test_ctrl_c_at_any_point_leaves_the_short_path_usable(postgres_url, is_async, request):
+@pytest.mark.usefixtures("default_sigint")  # an interrupt in the cleanup of `asyncio.run` leaves its handler installed
+def test_ctrl_c_at_any_point_leaves_the_short_path_usable(postgres_url, is_async):
     def profile(frame, event, _):
         is_ours = frame.f_globals["__name__"].startswith("telha_queue.")
         if event in ("call", "c_return") and is_ours and next(points) == position:
             raise KeyboardInterrupt
 
-    # An interrupt during the cleanup of `asyncio.run` leaves that function's SIGINT handler installed.
-    previous = signal.getsignal(signal.SIGINT)
-    request.addfinalizer(lambda: signal.signal(signal.SIGINT, previous))
     with closing(Producer(f"{postgres_url}&pool_size=2", is_async)) as producer:
         for position in count():
             points = count()

@@ -1,11 +1,9 @@
 """The shim injects the requested fault and no other, since the harnesses count on the number of faults."""
 
-import subprocess
-import sys
-
 import pytest
 
 from tests.torture import children, shim
+from tests.torture.programs import run_python
 
 PROGRAM = """
 import errno, os, sys
@@ -31,12 +29,6 @@ def test_full_disk_tears_only_a_write_that_fails(tmp_path, call, outcomes, conte
         pytest.skip("no C compiler")
     (root := tmp_path / "root").mkdir()
     fault = shim.Shim(tmp_path, root).environment(at=2, action="ENOSPC", call=call)  # call 1 opens the file
-    child = subprocess.run(
-        [sys.executable, "-S", "-c", PROGRAM, root / "file"],
-        env=children.environment(fault),
-        capture_output=True,
-        text=True,
-        check=True,
-        timeout=children.TIMEOUT_SECS,
-    )
-    assert (child.stdout.split(), (root / "file").read_bytes()) == (outcomes, content)
+    code, out, errors = run_python(["-S", "-c", PROGRAM, root / "file"], children.TIMEOUT_SECS, extra_env=fault)
+    assert code == 0, errors
+    assert (out.split(), (root / "file").read_bytes()) == (outcomes, content)

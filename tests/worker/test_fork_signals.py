@@ -69,15 +69,15 @@ def test_only_the_parent_ends_a_fork_while_the_worker_is_stopping(name):
 
 @pytest.mark.matrix
 @pytest.mark.parametrize(("name", "code"), [("TERM", -signal.SIGTERM), ("HUP", -signal.SIGHUP), ("INT", 1)])
+@pytest.mark.usefixtures("default_sigint")
 def test_any_signal_ends_a_fork_of_a_running_worker(name, code):
-    previous = signal.signal(signal.SIGHUP, signal.SIG_DFL), signal.signal(signal.SIGINT, signal.default_int_handler)
+    previous = signal.signal(signal.SIGHUP, signal.SIG_DFL)
     try:
         with ShutdownSignals(), fork() as child:
             signal_from_elsewhere(child, name)
             assert exit_code(child) == code
     finally:
-        signal.signal(signal.SIGHUP, previous[0])
-        signal.signal(signal.SIGINT, previous[1])
+        signal.signal(signal.SIGHUP, previous)
 
 
 @pytest.mark.matrix
@@ -106,8 +106,8 @@ def test_programs_handler_gets_the_parents_signal_before_the_groups():
 
 @pytest.mark.matrix(keep=["TERM"])
 @pytest.mark.parametrize("name", ["TERM", "INT"])
+@pytest.mark.usefixtures("default_sigint")
 def test_postponed_signal_takes_effect_when_the_worker_has_stopped(name):
-    previous = signal.signal(signal.SIGINT, signal.default_int_handler)
     signals = ShutdownSignals().__enter__()
     try:
         with fork() as child, fork() as unsignalled:
@@ -119,7 +119,6 @@ def test_postponed_signal_takes_effect_when_the_worker_has_stopped(name):
             assert unsignalled.call(os.getpid) == unsignalled.pid
     finally:
         signals.__exit__()
-        signal.signal(signal.SIGINT, previous)
 
 
 def run_stopping_worker(connection):
@@ -162,15 +161,12 @@ def test_parents_signal_that_the_kernel_merges_with_the_groups_is_not_lost():
         signals.__exit__()
 
 
+@pytest.mark.usefixtures("default_sigint")
 def test_lifespans_fork_gets_ctrl_c_during_the_drain():
-    previous = signal.signal(signal.SIGINT, signal.default_int_handler)
-    try:
-        with closing(StopNotice()) as notice, protecting_forks(notice), fork() as child:
-            notice.announce()
-            signal_from_elsewhere(child, "INT")
-            assert exit_code(child) == 1
-    finally:
-        signal.signal(signal.SIGINT, previous)
+    with closing(StopNotice()) as notice, protecting_forks(notice), fork() as child:
+        notice.announce()
+        signal_from_elsewhere(child, "INT")
+        assert exit_code(child) == 1
 
 
 def install_handler():
