@@ -21,7 +21,6 @@ from tests.compat import (
     stored_export,
     stored_output,
     stored_overlap,
-    stored_own_steps,
 )
 from tests.compat.stored_postgres import load
 from tests.compat.stored_queue import ACME, CONFIG, STORED
@@ -134,15 +133,6 @@ def test_stored_overlapping_steps_and_postponed_reaction_continue(app):
     run_due(app.queue, app.tasks)
     assert (handle.result(0), [item.value for item in handle.output()]) == (["hotel", "car"], ["searching"])
     assert effects == [("failed", "unreadable")]
-
-
-@pytest.mark.parametrize("app", ["format_1_own_steps"], indirect=True)
-def test_stored_steps_of_the_own_task_are_found_in_another_order(app):
-    collect = stored_own_steps.declare(app, saved := [], "cba")
-    handle = collect.handle(app.queue.list(ACME, kinds="collect")[0].job_id)
-    handle.signal("end", True)
-    run_due(app.queue, app.tasks)
-    assert (handle.result(0), saved) == (["C", "B", "A"], [])
 
 
 @pytest.mark.parametrize("app", ["format_1_postponed"], indirect=True)

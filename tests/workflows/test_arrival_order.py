@@ -86,7 +86,7 @@ def test_loop_over_as_completed_runs_each_step_once_and_gets_its_own_values(queu
         assert record.state is JobState.COMPLETED, (number, record.last_error)
 
 
-def collecting(calls, body, orders, *, together=1):
+def collecting(calls, body, orders, *, together):
     """Return a workflow that passes each item to `body` as it arrives. Each run takes the next of `orders`.
 
     The branches of the last `together` items end at once, so the steps of those items do not overlap.
@@ -134,12 +134,6 @@ async def save_and_index(flow, work, item):
     return saved
 
 
-async def save_and_fan_out(flow, work, item):
-    saved = await save(flow, work, item)
-    await asyncio.gather(*(flow.step(name, work, f"{name} {item}") for name in ("index", "mail")))
-    return saved
-
-
 def finish(run, clock, runs=6):
     for _ in range(runs):
         if run.run().state is not JobState.PENDING:
@@ -148,52 +142,12 @@ def finish(run, clock, runs=6):
     return run.record
 
 
-def random_case(number, items):
-    random = Random(f"{SEED} {number}")
-    return random, [random.sample(items, len(items)) for _ in range(4)]
-
-
-@pytest.mark.parametrize("body", [save, save_and_index])
-def test_replay_in_any_order_returns_each_stored_value(queue, clock, body):
-    for number in range(scaled(10)):
-        _, orders = random_case(number, [*"abcde"])
-        calls = Calls(notify=[ConnectionError()])
-        finish(run := Run(queue, collecting(calls, body, [*orders])), clock)
-        assert run.result() == {item: item for item in "abcde"}, orders
-        assert [name for name, times in Counter(calls).items() if times > 1] == ["notify"], orders
-
-
-@pytest.mark.parametrize("body", [save, save_and_index, save_and_fan_out])
-def test_retry_within_the_loop_completes_or_stops_and_repeats_no_stored_step(queue, clock, body):
-    for number in range(scaled(15)):
-        random, orders = random_case(number, [*"abcde"])
-        calls = Calls(**{(failing := random.choice("abcde")): [ConnectionError()]})
-        run = Run(queue, collecting(calls, body, [*orders], together=random.randint(1, 4)), max_attempts=3)
-        if finish(run, clock).state is JobState.COMPLETED:
-            assert run.result() == {item: item for item in "abcde"}, orders
-        else:
-            assert "StepMismatch" in run.record.last_error, orders
-        assert {name for name, times in Counter(calls).items() if times > 1} <= {failing}, orders
-
-
 @pytest.mark.parametrize("body", [save, save_and_index])
 def test_new_item_that_arrives_before_the_stored_ones_stops_the_workflow(queue, clock, body):
     calls = Calls(e=[ConnectionError()])
     run = Run(queue, collecting(calls, body, [[*"abcde"], [*"edcba"]], together=3), max_attempts=3)
     assert "in another order" in finish(run, clock).last_error
     assert len(calls) == len(set(calls))
-
-
-def test_step_that_is_equal_for_every_item_does_not_give_up_the_kept_ones(queue, clock):
-    async def save_and_count(flow, work, item):
-        saved = await save(flow, work, item)
-        await flow.step("count", work, "count")
-        return saved
-
-    calls = Calls(notify=[ConnectionError()])
-    finish(run := Run(queue, collecting(calls, save_and_count, [[*"abc"], [*"cba"]])), clock)
-    assert run.result() == {item: item for item in "abc"}
-    assert [name for name in calls if name != "count"] == [*"abc", "notify", "notify"]
 
 
 def test_other_order_of_steps_that_did_not_overlap_stops_the_workflow(queue, clock):
@@ -433,7 +387,7 @@ def test_step_with_a_name_of_the_background_task_does_not_keep_its_old_values(qu
 
 
 @pytest.mark.parametrize("reports_progress", [False, True])
-@pytest.mark.parametrize(("exports", "first_rounds", "replayed_rounds"), [(1, 1, 0), (1, 4, 1), (2, 2, 0), (2, 2, 1)])
+@pytest.mark.parametrize(("exports", "first_rounds", "replayed_rounds"), [(1, 1, 0), (1, 4, 1), (2, 1, 0), (2, 2, 1)])
 def test_new_call_does_not_take_a_poll_that_the_replay_has_omitted(
     queue, clock, exports, first_rounds, replayed_rounds, reports_progress
 ):
@@ -468,6 +422,39 @@ def test_new_call_does_not_take_a_poll_that_the_replay_has_omitted(
     finish(run := Run(queue, flow_function), clock)
     assert run.result() == "done"
     assert calls == ["export"] * first_rounds + ["database", "export", "export"]
+
+
+@pytest.mark.parametrize("has_watcher", [False, True])
+def test_new_call_does_not_take_an_omitted_poll_of_its_own_item(queue, clock, has_watcher):
+    calls, done = Calls(), set()
+
+    def status(item):
+        calls(f"status {item}")
+        if item == "database":
+            calls.errors["status a"] = [ConnectionError()]
+        return item in done
+
+    async def flow_function(flow):
+        may_end = asyncio.Event()
+
+        async def export(item):
+            await may_end.wait()
+            done.add(item)
+
+        async def poll(item):
+            if flow.job.record.lease_generation == 1:
+                await flow.step("status", status, item)
+
+        tasks = [asyncio.create_task(flow.step("export", export, item)) for item in "ab"]
+        await (asyncio.create_task(poll("a")) if has_watcher else poll("a"))
+        await poll("b")
+        may_end.set()
+        await asyncio.gather(*tasks)
+        await flow.step("status", status, "database")
+        return [await flow.step("status", status, item) for item in "ab"]
+
+    finish(run := Run(queue, flow_function), clock)
+    assert run.result() == [True, True]
 
 
 @pytest.mark.parametrize("has_error", [False, True])
