@@ -110,16 +110,14 @@ def collecting(calls, body, orders, *, together):
             return item
 
         tasks = {item: asyncio.create_task(flow.step("fetch", fetch, item)) for item in order}
-        values = {}
         for index, item in enumerate(order):
             arrived = order[index : index + 1] if is_first_run and index < len(order) - together else order[index:]
             for each in arrived:
                 turns[each].set()
             await asyncio.wait([tasks[each] for each in (arrived if is_first_run else [item])])
-            values[item] = await body(flow, work, item)
+            await body(flow, work, item)
         await flow.step("notify", calls, "notify")
         await flow.sleep("pause", 1)
-        return values
 
     return flow_function
 
@@ -131,7 +129,6 @@ async def save(flow, work, item):
 async def save_and_index(flow, work, item):
     saved = await save(flow, work, item)
     await flow.step("index", work, f"index {saved}")
-    return saved
 
 
 def finish(run, clock, runs=6):
@@ -373,7 +370,7 @@ def test_new_call_does_not_take_the_step_that_a_background_task_has_left(queue, 
     assert run.result() == 1
 
 
-def test_step_with_a_name_of_the_background_task_does_not_keep_its_old_values(queue, clock):
+def test_step_with_a_name_of_the_background_task_does_not_pass_on_its_old_values(queue, clock):
     calls, times = Calls(finished=[ConnectionError()]), count()
 
     async def flow_function(flow):
@@ -387,7 +384,9 @@ def test_step_with_a_name_of_the_background_task_does_not_keep_its_old_values(qu
 
 
 @pytest.mark.parametrize("reports_progress", [False, True])
-@pytest.mark.parametrize(("exports", "first_rounds", "replayed_rounds"), [(1, 1, 0), (1, 4, 1), (2, 1, 0), (2, 2, 1)])
+@pytest.mark.parametrize(
+    ("exports", "first_rounds", "replayed_rounds"), [(1, 1, 0), (1, 4, 1), (2, 1, 0), (2, 2, 0), (2, 2, 1)]
+)
 def test_new_call_does_not_take_a_poll_that_the_replay_has_omitted(
     queue, clock, exports, first_rounds, replayed_rounds, reports_progress
 ):
