@@ -72,12 +72,6 @@ async def nested_groups(refund, fail):
     await two_tasks(lambda: two_tasks(refund, asyncio.Event().wait), fail)
 
 
-async def anyio_group(refund, fail):
-    async with anyio.create_task_group() as group:
-        group.start_soon(refund)
-        group.start_soon(fail)
-
-
 def resolving(calls, group, failure):
     async def flow_function(flow):
         order = Order(flow, calls)
@@ -97,24 +91,6 @@ def test_running_step_is_stored_and_the_workflow_resumes(queue, clock, group, fa
     assert run.run().state is JobState.PENDING, run.record.last_error
     clock.advance(1)
     run.result()
-    assert calls == ["refund", "escalate"]
-
-
-def test_running_step_is_stored_in_an_anyio_group(queue):
-    run = Run(queue, resolving(calls := Calls(), anyio_group, "fail"), max_attempts=1)
-    assert (run.run().state, calls) == (JobState.PENDING, ["refund", "escalate"])
-
-
-def test_running_step_is_stored_under_the_task_factory_of_the_application(queue):
-    flow_function = resolving(calls := Calls(), two_tasks, "fail")
-
-    async def handler(job):
-        loop = asyncio.get_running_loop()
-        loop.set_task_factory(lambda loop, coroutine, **options: asyncio.Task(coroutine, loop=loop, **options))
-        await run_workflow_async(job, flow_function, {})
-
-    Run(queue, flow_function)
-    run_due(queue, [task("flow", codec=JSON)(handler)], scope=ACME)
     assert calls == ["refund", "escalate"]
 
 
@@ -153,6 +129,30 @@ def test_timeout_cancels_a_step_although_an_earlier_task_has_failed(queue, is_in
     assert "put timeouts inside a step" in Run(queue, flow_function).run().last_error
 
 
+def test_timeout_cancels_a_step_although_a_background_task_fails_beside_it(queue):
+    async def flow_function(flow):
+        has_begun = asyncio.Event()
+
+        async def fail():
+            await has_begun.wait()
+            raise LookupError
+
+        async def hang():
+            has_begun.set()
+            with suppress(LookupError):
+                await background
+            deadline.reschedule(0)
+            await asyncio.Event().wait()
+
+        background = asyncio.create_task(fail())
+        with suppress(TimeoutError):
+            async with asyncio.timeout(None) as deadline:
+                await flow.step("hang", hang)
+        await flow.step("next", int)
+
+    assert "put timeouts inside a step" in Run(queue, flow_function).run().last_error
+
+
 def test_lone_step_shares_the_context_variables_of_its_branch(queue):
     user = ContextVar("user", default="nobody")
 
@@ -164,6 +164,65 @@ def test_lone_step_shares_the_context_variables_of_its_branch(queue):
         return user.get()
 
     async def flow_function(flow):
-        return await asyncio.create_task(branch(flow))
+        async with asyncio.TaskGroup() as group:
+            return await group.create_task(branch(flow))
 
     assert Run(queue, flow_function).result() == "ada"
+
+
+async def beside_a_watcher(body):
+    watcher = asyncio.create_task(asyncio.Event().wait())
+    await body()
+    watcher.cancel()
+
+
+async def in_a_task(body):
+    await asyncio.create_task(body())
+
+
+async def under_wait_for(body):
+    await asyncio.wait_for(body(), 3600)
+
+
+async def beside_the_tasks_of_a_client(body):
+    async with anyio.create_task_group() as group:
+        group.start_soon(anyio.sleep_forever)
+        await body()
+        group.cancel_scope.cancel()
+
+
+async def after_a_group(body):
+    async with asyncio.TaskGroup() as group:
+        group.create_task(asyncio.sleep(0))  # sleep: any task that ends
+    await beside_a_watcher(body)
+
+
+@pytest.mark.parametrize("has_task_factory", [False, True])
+@pytest.mark.parametrize(
+    "around", [beside_a_watcher, in_a_task, under_wait_for, beside_the_tasks_of_a_client, after_a_group]
+)
+def test_lone_step_outside_a_task_group_runs_in_the_task_of_its_caller(queue, around, has_task_factory):
+    """SQLAlchemy's scoped sessions and anyio's cancel scopes belong to one task."""
+    tasks = []
+
+    async def record_task():
+        tasks.append(asyncio.current_task())
+
+    async def flow_function(flow):
+        async def body():
+            await record_task()
+            await flow.step("record", record_task)
+
+        await around(body)
+
+    async def handler(job):
+        if has_task_factory:
+            loop = asyncio.get_running_loop()
+            loop.set_task_factory(lambda loop, coroutine, **options: asyncio.Task(coroutine, loop=loop, **options))
+        await run_workflow_async(job, flow_function, {})
+
+    run = Run(queue, flow_function)
+    run_due(queue, [task("flow", codec=JSON)(handler)], scope=ACME)
+    assert run.record.state is JobState.COMPLETED, run.record.last_error
+    caller, step = tasks
+    assert step is caller
