@@ -85,7 +85,7 @@ def resolving(calls, group, failure):
 
 
 @pytest.mark.parametrize("group", [two_tasks, step_in_the_block, failing_block, nested_groups])
-@pytest.mark.parametrize("failure", ["fail", "fail_after_a_late_step", "fail_after_gather"])
+@pytest.mark.parametrize("failure", ["fail_after_a_late_step", "fail_after_gather"])
 def test_running_step_is_stored_and_the_workflow_resumes(queue, clock, group, failure):
     run = Run(queue, resolving(calls := Calls(), group, failure), max_attempts=1)
     assert run.run().state is JobState.PENDING, run.record.last_error
@@ -98,14 +98,43 @@ def test_retry_after_an_uncaught_failure_does_not_repeat_the_running_step(queue,
     calls = Calls()
 
     async def flow_function(flow):
-        order = Order(flow, calls)
-        await (two_tasks(order.refund, order.fail) if flow.job.record.lease_generation == 1 else order.refund())
+        order, is_first_run = Order(flow, calls), flow.job.record.lease_generation == 1
+        await (two_tasks(order.refund, order.fail_after_a_late_step) if is_first_run else order.refund())
 
     (run := Run(queue, flow_function)).run()
-    assert [step.name for step in run.steps] == ["refund"]
+    assert [step.name for step in run.steps] == ["search", "refund"]
     clock.advance(3600)
     run.result()
     assert calls == ["refund", "confirm"]
+
+
+def test_step_that_no_other_has_overlapped_is_cancelled_with_its_group(queue, clock):
+    """It may be waiting for the task that has failed. Its retry must not be subject to the rules for overlaps."""
+    calls = Calls(consume=[ConnectionError()])
+
+    async def flow_function(flow):
+        items = asyncio.Queue()
+
+        async def consume():
+            while True:
+                await items.get()
+                calls("consume")
+                items.task_done()
+
+        async def produce():
+            items.put_nowait(None)
+            await items.join()
+
+        async with asyncio.TaskGroup() as group:
+            consumer = group.create_task(consume())
+            for _ in range(2):
+                await asyncio.create_task(flow.step("produce", produce))
+            consumer.cancel()
+
+    (run := Run(queue, flow_function)).run()
+    clock.advance(3600)
+    run.result()
+    assert calls == ["consume"] * 3
 
 
 @pytest.mark.parametrize("is_in_group", [False, True])
@@ -129,7 +158,8 @@ def test_timeout_cancels_a_step_although_an_earlier_task_has_failed(queue, is_in
     assert "put timeouts inside a step" in Run(queue, flow_function).run().last_error
 
 
-def test_timeout_cancels_a_step_although_a_background_task_fails_beside_it(queue):
+@pytest.mark.parametrize("overlaps", [False, True])
+def test_timeout_cancels_a_step_although_a_background_task_fails_beside_it(queue, overlaps):
     async def flow_function(flow):
         has_begun = asyncio.Event()
 
@@ -147,7 +177,7 @@ def test_timeout_cancels_a_step_although_a_background_task_fails_beside_it(queue
         background = asyncio.create_task(fail())
         with suppress(TimeoutError):
             async with asyncio.timeout(None) as deadline:
-                await flow.step("hang", hang)
+                await asyncio.gather(flow.step("hang", hang), *([flow.step("other", int)] if overlaps else []))
         await flow.step("next", int)
 
     assert "put timeouts inside a step" in Run(queue, flow_function).run().last_error

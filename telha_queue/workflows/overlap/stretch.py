@@ -38,7 +38,7 @@ class Stretch:
         self.has_error = False
         """Whether a step or a branch has raised, or a step will when it is replayed. That may cut others short."""
         self.has_failed_task = False
-        """Whether a task or the block of a `TaskGroup` has raised, after which a group cancels its other tasks."""
+        """Whether a branch, or a task or the block of a `TaskGroup`, has raised. A group then cancels its tasks."""
         self.has_cancellation = False
 
     def on_failed_task(self) -> None:
