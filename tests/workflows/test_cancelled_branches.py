@@ -1,8 +1,9 @@
 """A task group that fails between steps lets the running steps end, and a timeout does not."""
 
 import asyncio
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from contextvars import ContextVar
+from functools import partial
 
 import anyio
 import pytest
@@ -11,6 +12,7 @@ from telha_queue import JobState
 from telha_queue.testing import run_due
 from telha_queue.worker import JSON, task
 from telha_queue.workflows import run_workflow_async
+from telha_queue.workflows.overlap import branches
 from tests.workflows.harness import ACME, Calls, Run
 
 
@@ -62,6 +64,16 @@ async def step_in_the_block(refund, fail):
         await refund()
 
 
+async def gather_in_the_block(refund, fail):
+    await step_in_the_block(lambda: asyncio.gather(refund()), fail)
+
+
+async def task_in_the_block(refund, fail):
+    async with asyncio.TaskGroup() as group:
+        group.create_task(fail())
+        await group.create_task(refund())
+
+
 async def failing_block(refund, fail):
     async with asyncio.TaskGroup() as group:
         group.create_task(refund())
@@ -84,11 +96,40 @@ def resolving(calls, group, failure):
     return flow_function
 
 
-@pytest.mark.parametrize("group", [two_tasks, step_in_the_block, failing_block, nested_groups])
+@pytest.mark.parametrize(
+    "group", [two_tasks, step_in_the_block, gather_in_the_block, task_in_the_block, failing_block, nested_groups]
+)
 @pytest.mark.parametrize("failure", ["fail_after_a_late_step", "fail_after_gather"])
 def test_running_step_is_stored_and_the_workflow_resumes(queue, clock, group, failure):
     run = Run(queue, resolving(calls := Calls(), group, failure), max_attempts=1)
     assert run.run().state is JobState.PENDING, run.record.last_error
+    clock.advance(1)
+    run.result()
+    assert calls == ["refund", "escalate"]
+
+
+def test_cancelled_branch_frees_its_lock_in_a_replay_although_an_outer_group_is_open(queue, clock, monkeypatch):
+    monkeypatch.setattr(branches, "STALL_SECS", 3600)
+    calls = Calls()
+
+    async def flow_function(flow):
+        order = Order(flow, calls)
+        lock = asyncio.Lock() if flow.job.record.lease_generation > 1 else nullcontext()
+
+        async def locked(branch):
+            async with lock:
+                await branch()
+
+        async with asyncio.TaskGroup() as outer:
+            heartbeat = outer.create_task(asyncio.Event().wait())
+            try:
+                await two_tasks(partial(locked, order.refund), partial(locked, order.fail_after_gather))
+            except* LookupError:
+                await flow.step("escalate", calls, "escalate")
+            heartbeat.cancel()
+        await flow.sleep("pause", 1)
+
+    (run := Run(queue, flow_function)).run()
     clock.advance(1)
     run.result()
     assert calls == ["refund", "escalate"]
