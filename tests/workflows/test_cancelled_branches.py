@@ -74,6 +74,12 @@ async def task_in_the_block(refund, fail):
         await group.create_task(refund())
 
 
+async def tasks_in_turn_in_the_block(refund, fail):
+    async with asyncio.TaskGroup() as group:
+        for arrival in asyncio.as_completed([group.create_task(refund()), group.create_task(fail())]):
+            await arrival
+
+
 async def failing_block(refund, fail):
     async with asyncio.TaskGroup() as group:
         group.create_task(refund())
@@ -97,7 +103,16 @@ def resolving(calls, group, failure):
 
 
 @pytest.mark.parametrize(
-    "group", [two_tasks, step_in_the_block, gather_in_the_block, task_in_the_block, failing_block, nested_groups]
+    "group",
+    [
+        two_tasks,
+        step_in_the_block,
+        gather_in_the_block,
+        task_in_the_block,
+        tasks_in_turn_in_the_block,
+        failing_block,
+        nested_groups,
+    ],
 )
 @pytest.mark.parametrize("failure", ["fail_after_a_late_step", "fail_after_gather"])
 def test_running_step_is_stored_and_the_workflow_resumes(queue, clock, group, failure):
@@ -108,7 +123,7 @@ def test_running_step_is_stored_and_the_workflow_resumes(queue, clock, group, fa
     assert calls == ["refund", "escalate"]
 
 
-def test_cancelled_branch_frees_its_lock_in_a_replay_although_an_outer_group_is_open(queue, clock, monkeypatch):
+def test_cancelled_branch_that_the_block_awaits_frees_its_lock_in_a_replay(queue, clock, monkeypatch):
     monkeypatch.setattr(branches, "STALL_SECS", 3600)
     calls = Calls()
 
@@ -120,13 +135,10 @@ def test_cancelled_branch_frees_its_lock_in_a_replay_although_an_outer_group_is_
             async with lock:
                 await branch()
 
-        async with asyncio.TaskGroup() as outer:
-            heartbeat = outer.create_task(asyncio.Event().wait())
-            try:
-                await two_tasks(partial(locked, order.refund), partial(locked, order.fail_after_gather))
-            except* LookupError:
-                await flow.step("escalate", calls, "escalate")
-            heartbeat.cancel()
+        try:
+            await tasks_in_turn_in_the_block(partial(locked, order.refund), partial(locked, order.fail_after_gather))
+        except* LookupError:
+            await flow.step("escalate", calls, "escalate")
         await flow.sleep("pause", 1)
 
     (run := Run(queue, flow_function)).run()

@@ -8,10 +8,10 @@ names of futures, task groups and callbacks. Without those, it finds no awaiter 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Collection, Container, Iterator
+from collections.abc import Container, Iterator
 from contextlib import suppress
 from functools import partial
-from itertools import chain, filterfalse, takewhile
+from itertools import chain, filterfalse
 from typing import Any
 
 from telha_queue.workflows.overlap.calls import branch_turns
@@ -45,13 +45,6 @@ def current_with_awaiters(creators: Container[object]) -> list[asyncio.Future[An
     task, turns = asyncio.current_task(), branch_turns.get()
     caller = None if turns is None else turns.caller()
     return [each for start in (task, caller) if start is not None for each in with_awaiters(start, creators)]
-
-
-def would_raise_in_block(groups: Collection[asyncio.TaskGroup]) -> bool:
-    """Whether the block of one of these groups runs in the current task, or awaits it other than through a group."""
-    hosts = {getattr(group, "_parent_task", None) for group in groups if is_withholding(group)}
-    group_ends = {getattr(group, "_on_completed_fut", None) for group in groups}
-    return any(each in hosts for each in takewhile(lambda each: each not in group_ends, current_with_awaiters(())))
 
 
 def routes_from(callback: object) -> Iterator[Route]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from asyncio import sleep  # by name, because users' tests patch `asyncio.sleep`
 from collections.abc import Awaitable, Coroutine
 from contextlib import suppress
 from contextvars import ContextVar
@@ -22,6 +23,8 @@ class _Place:
 
     number: int = 0
     """Zero if the task may end at once."""
+    was_cancelled: bool = False
+    """Whether the replay has cancelled one of its calls, because an error once did."""
 
 
 _place: ContextVar[_Place | None] = ContextVar("telha_stored_order_place", default=None)
@@ -35,7 +38,8 @@ class StoredOrder:
     because a branch may hold a lock while it awaits its own.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, stall_secs: float) -> None:
+        self._stall_secs = stall_secs
         self._waiting: list[tuple[int, int, asyncio.Future[None]]] = []
         """A heap. The id of a future precedes it, because futures cannot be compared."""
         self._error_numbers: set[int] = set()
@@ -50,6 +54,11 @@ class StoredOrder:
             is_stored_value = step.ended_at is not None and step.exception is None
             place.number = max(place.number, step.number) if is_stored_value and step.overlaps else 0
 
+    def record_cancellation(self) -> None:
+        """Record that the replay is cancelling a call of the current task ahead of the error that is the cause."""
+        if (place := _place.get()) is not None:
+            place.was_cancelled = True
+
     def wrap(self, coroutine: Coroutine[Any, Any, T]) -> Coroutine[Any, Any, T]:
         """Return a coroutine for a new task, which passes on the outcome of this one in the task's turn."""
         wrapper = self._run(coroutine)
@@ -61,6 +70,10 @@ class StoredOrder:
         _place.set(place := _Place())
         try:
             value = await coroutine
+        except asyncio.CancelledError:
+            if place.was_cancelled:
+                await self._wait_for_cancellation()
+            raise
         except Exception:
             await self._wait_to_end(place)
             raise
@@ -71,6 +84,11 @@ class StoredOrder:
         if place.number:
             with suppress(asyncio.CancelledError):  # the function has ended, so it is too late to cancel it
                 await self.wait_for_turn(place.number)
+
+    async def _wait_for_cancellation(self) -> None:
+        """Wait until the error cancels the task again, so that whatever awaits the task is not cancelled before it."""
+        if (task := asyncio.current_task()) is not None and not task.cancelling():
+            await sleep(self._stall_secs)
 
     async def wait_for_turn(self, number: int) -> None:
         """Return after the callers of this iteration that have lower numbers."""
