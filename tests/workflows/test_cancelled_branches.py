@@ -211,8 +211,9 @@ def test_timeout_cancels_a_step_although_an_earlier_task_has_failed(queue, is_in
     assert "put timeouts inside a step" in Run(queue, flow_function).run().last_error
 
 
+@pytest.mark.parametrize("has_group", [False, True])
 @pytest.mark.parametrize("overlaps", [False, True])
-def test_timeout_cancels_a_step_although_a_background_task_fails_beside_it(queue, overlaps):
+def test_timeout_cancels_a_step_although_a_background_task_fails_beside_it(queue, overlaps, has_group):
     async def flow_function(flow):
         has_begun = asyncio.Event()
 
@@ -222,18 +223,32 @@ def test_timeout_cancels_a_step_although_a_background_task_fails_beside_it(queue
 
         async def hang():
             has_begun.set()
-            with suppress(LookupError):
+            with suppress(LookupError, ExceptionGroup):
                 await background
             deadline.reschedule(0)
             await asyncio.Event().wait()
 
-        background = asyncio.create_task(fail())
+        background = asyncio.create_task(two_tasks(asyncio.Event().wait, fail) if has_group else fail())
         with suppress(TimeoutError):
             async with asyncio.timeout(None) as deadline:
                 await asyncio.gather(flow.step("hang", hang), *([flow.step("other", int)] if overlaps else []))
         await flow.step("next", int)
 
     assert "put timeouts inside a step" in Run(queue, flow_function).run().last_error
+
+
+def test_except_clause_in_the_block_cancels_a_step(queue):
+    async def flow_function(flow):
+        async with asyncio.TaskGroup() as group:
+            hanging = group.create_task(flow.step("hang", asyncio.Event().wait))
+            try:
+                await flow.step("other", int)
+                raise TimeoutError
+            except TimeoutError:
+                hanging.cancel()
+        await flow.step("next", int)
+
+    assert "'hang' has not ended" in Run(queue, flow_function).run().last_error
 
 
 def test_lone_step_shares_the_context_variables_of_its_branch(queue):

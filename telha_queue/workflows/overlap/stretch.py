@@ -38,12 +38,10 @@ class Stretch:
         self.has_error = False
         """Whether a step or a branch has raised, or a step will when it is replayed. That may cut others short."""
         self.has_failed_task = False
-        """Whether a branch, or a task or the block of a `TaskGroup`, has raised. A group then cancels its tasks."""
+        """Whether a branch has ended with an exception, or one of `failed_groups` has cancelled a call."""
+        self.failed_groups: set[asyncio.TaskGroup] = set()
+        """The groups in which a task or the block has raised."""
         self.has_cancellation = False
-
-    def on_failed_task(self) -> None:
-        """Set `has_failed_task`, which implies `has_error`."""
-        self.has_failed_task = self.has_error = True
 
 
 class FirstRound:
