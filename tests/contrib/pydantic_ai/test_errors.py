@@ -307,6 +307,39 @@ def test_timeout_of_a_run_is_retried_only_if_a_rule_names_it(queue, is_grouped, 
     assert "RunTimedOut" in record.last_error
 
 
+def test_agent_in_the_block_of_a_group_is_replayed_after_a_task_of_the_group_has_failed(queue, clock):
+    calls = []
+
+    async def workflow(flow):
+        has_begun, has_failed = asyncio.Event(), asyncio.Event()
+
+        async def refund() -> str:
+            has_begun.set()
+            await has_failed.wait()
+            calls.append("refund")
+            return "refunded"
+
+        async def fail():
+            await flow.step("search", has_begun.wait)
+            for _ in range(200):
+                await asyncio.sleep(0)  # sleep: in a replay, lets the agent go on first
+            has_failed.set()
+            raise LookupError
+
+        try:
+            async with asyncio.TaskGroup() as group:
+                group.create_task(fail())
+                await answering(Script("refund").agent(refund))(flow)
+        except* LookupError:
+            await flow.step("escalate", calls.append, "escalate")
+        await flow.sleep("pause", 1)
+
+    (run := Run(queue, workflow)).run()
+    clock.advance(1)
+    run.result()
+    assert calls == ["refund", "escalate"]
+
+
 def test_resumed_run_gets_a_new_deadline(queue):
     deadlines = []
 
