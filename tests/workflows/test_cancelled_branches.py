@@ -251,6 +251,22 @@ def test_except_clause_in_the_block_cancels_a_step(queue):
     assert "'hang' has not ended" in Run(queue, flow_function).run().last_error
 
 
+def test_subclass_of_task_group_may_add_callbacks_of_its_own(queue):
+    errors, ended = [], []
+
+    class Group(asyncio.TaskGroup):
+        def on_done(self, task):
+            ended.append(task.result())
+
+    async def flow_function(flow):
+        asyncio.get_running_loop().set_exception_handler(lambda _, context: errors.append(context))
+        async with Group() as group:
+            group.create_task(flow.step("count", int)).add_done_callback(group.on_done)
+
+    Run(queue, flow_function).result()
+    assert (errors, ended) == ([], [0])
+
+
 def test_lone_step_shares_the_context_variables_of_its_branch(queue):
     user = ContextVar("user", default="nobody")
 

@@ -86,7 +86,7 @@ class StoredOrder:
                 await self.wait_for_turn(place.number)
 
     async def _wait_for_cancellation(self) -> None:
-        """Wait until the error cancels the task again, so that whatever awaits the task is not cancelled before it."""
+        """Wait up to `stall_secs` for the error to cancel the task, so that its awaiter is not cancelled earlier."""
         if (task := asyncio.current_task()) is not None and not task.cancelling():
             await sleep(self._stall_secs)
 
