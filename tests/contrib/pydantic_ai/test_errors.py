@@ -340,6 +340,33 @@ def test_agent_in_the_block_of_a_group_is_replayed_after_a_task_of_the_group_has
     assert calls == ["refund", "escalate"]
 
 
+def test_agent_in_a_branch_raises_its_error_again_although_that_has_cancelled_a_tool(queue, clock):
+    calls = []
+
+    async def workflow(flow):
+        has_failed = asyncio.Event()
+
+        async def refund() -> str:
+            has_failed.set()
+            raise LookupError
+
+        async def search() -> str:
+            return "found"
+
+        try:
+            async with asyncio.TaskGroup() as group:
+                group.create_task(flow.step("audit", has_failed.wait))
+                group.create_task(answering(Script("refund" + " search" * 5).agent(refund, search))(flow))
+        except* LookupError:
+            await flow.step("escalate", calls.append, "escalate")
+        await flow.sleep("pause", 1)
+
+    (run := Run(queue, workflow)).run()
+    clock.advance(1)
+    run.result()
+    assert calls == ["escalate"]
+
+
 def test_resumed_run_gets_a_new_deadline(queue):
     deadlines = []
 
