@@ -28,7 +28,7 @@ from telha_queue import App, AsyncFlow, JobState
 from telha_queue.contrib.pydantic_ai import TelhaDurability
 from telha_queue.errors import JobFailed
 from telha_queue.worker import ErrorRules, Permanent, Retry, Throttled
-from tests.contrib.pydantic_ai.support import Counted, Script, answering
+from tests.contrib.pydantic_ai.support import Counted, Script, answering, pass_turns
 from tests.torture.agents.chat import final_items
 from tests.torture.agents.model_server import ModelServer
 from tests.torture.agents.worker import emit_text
@@ -307,10 +307,26 @@ def test_timeout_of_a_run_is_retried_only_if_a_rule_names_it(queue, is_grouped, 
     assert "RunTimedOut" in record.last_error
 
 
+def resume_after_escalating(queue, clock, calls, block):
+    """Run a workflow that handles the error of a group with this block, and then replay it."""
+
+    async def workflow(flow):
+        try:
+            async with asyncio.TaskGroup() as group:
+                await block(flow, group)
+        except* LookupError:
+            await flow.step("escalate", calls.append, "escalate")
+        await flow.sleep("pause", 1)
+
+    (run := Run(queue, workflow)).run()
+    clock.advance(1)
+    run.result()
+
+
 def test_agent_in_the_block_of_a_group_is_replayed_after_a_task_of_the_group_has_failed(queue, clock):
     calls = []
 
-    async def workflow(flow):
+    async def block(flow, group):
         has_begun, has_failed = asyncio.Event(), asyncio.Event()
 
         async def refund() -> str:
@@ -321,29 +337,19 @@ def test_agent_in_the_block_of_a_group_is_replayed_after_a_task_of_the_group_has
 
         async def fail():
             await flow.step("search", has_begun.wait)
-            for _ in range(200):
-                await asyncio.sleep(0)  # sleep: in a replay, lets the agent go on first
+            await pass_turns(200)  # in a replay, lets the agent go on first
             has_failed.set()
             raise LookupError
 
-        try:
-            async with asyncio.TaskGroup() as group:
-                group.create_task(fail())
-                await answering(Script("refund").agent(refund))(flow)
-        except* LookupError:
-            await flow.step("escalate", calls.append, "escalate")
-        await flow.sleep("pause", 1)
+        group.create_task(fail())
+        await answering(Script("refund").agent(refund))(flow)
 
-    (run := Run(queue, workflow)).run()
-    clock.advance(1)
-    run.result()
+    resume_after_escalating(queue, clock, calls, block)
     assert calls == ["refund", "escalate"]
 
 
 def test_agent_in_a_branch_raises_its_error_again_although_that_has_cancelled_a_tool(queue, clock):
-    calls = []
-
-    async def workflow(flow):
+    async def block(flow, group):
         has_failed = asyncio.Event()
 
         async def refund() -> str:
@@ -353,17 +359,10 @@ def test_agent_in_a_branch_raises_its_error_again_although_that_has_cancelled_a_
         async def search() -> str:
             return "found"
 
-        try:
-            async with asyncio.TaskGroup() as group:
-                group.create_task(flow.step("audit", has_failed.wait))
-                group.create_task(answering(Script("refund" + " search" * 5).agent(refund, search))(flow))
-        except* LookupError:
-            await flow.step("escalate", calls.append, "escalate")
-        await flow.sleep("pause", 1)
+        group.create_task(flow.step("audit", has_failed.wait))
+        group.create_task(answering(Script("refund" + " search" * 5).agent(refund, search))(flow))
 
-    (run := Run(queue, workflow)).run()
-    clock.advance(1)
-    run.result()
+    resume_after_escalating(queue, clock, calls := [], block)
     assert calls == ["escalate"]
 
 
