@@ -58,14 +58,10 @@ async def two_tasks(refund, fail):
         group.create_task(fail())
 
 
-async def step_in_the_block(refund, fail):
+async def gather_in_the_block(refund, fail):
     async with asyncio.TaskGroup() as group:
         group.create_task(fail())
-        await refund()
-
-
-async def gather_in_the_block(refund, fail):
-    await step_in_the_block(lambda: asyncio.gather(refund()), fail)
+        await asyncio.gather(refund())
 
 
 async def task_in_the_block(refund, fail):
@@ -106,7 +102,6 @@ def resolving(calls, group, failure):
     "group",
     [
         two_tasks,
-        step_in_the_block,
         gather_in_the_block,
         task_in_the_block,
         tasks_in_turn_in_the_block,
@@ -145,6 +140,20 @@ def test_cancelled_branch_that_the_block_awaits_frees_its_lock_in_a_replay(queue
     clock.advance(1)
     run.result()
     assert calls == ["refund", "escalate"]
+
+
+@pytest.mark.parametrize("failure", ["fail_after_a_late_step", "fail_after_gather"])
+def test_step_that_the_main_task_began_alone_is_interrupted_and_the_workflow_resumes(queue, clock, failure):
+    async def step_in_the_block(refund, fail):
+        async with asyncio.TaskGroup() as group:
+            group.create_task(fail())
+            await refund()
+
+    (run := Run(queue, resolving(calls := Calls(), step_in_the_block, failure), max_attempts=1)).run()
+    calls.append("refund")  # lets `Order` go on without that step
+    clock.advance(1)
+    run.result()
+    assert calls == ["escalate", "refund"]
 
 
 def test_retry_after_an_uncaught_failure_does_not_repeat_the_running_step(queue, clock):
@@ -305,6 +314,13 @@ async def beside_the_tasks_of_a_client(body):
         group.cancel_scope.cancel()
 
 
+async def in_the_block_of_a_group(body):
+    async with asyncio.TaskGroup() as group:
+        heartbeat = group.create_task(asyncio.Event().wait())
+        await body()
+        heartbeat.cancel()
+
+
 async def after_a_group(body):
     async with asyncio.TaskGroup() as group:
         group.create_task(asyncio.sleep(0))  # sleep: any task that ends
@@ -313,9 +329,10 @@ async def after_a_group(body):
 
 @pytest.mark.parametrize("has_task_factory", [False, True])
 @pytest.mark.parametrize(
-    "around", [beside_a_watcher, in_a_task, under_wait_for, beside_the_tasks_of_a_client, after_a_group]
+    "around",
+    [beside_a_watcher, in_a_task, under_wait_for, beside_the_tasks_of_a_client, in_the_block_of_a_group, after_a_group],
 )
-def test_lone_step_outside_a_task_group_runs_in_the_task_of_its_caller(queue, around, has_task_factory):
+def test_lone_step_outside_the_tasks_of_a_group_runs_in_the_task_of_its_caller(queue, around, has_task_factory):
     """SQLAlchemy's scoped sessions and anyio's cancel scopes belong to one task."""
     tasks = []
 
