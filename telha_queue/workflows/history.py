@@ -6,14 +6,14 @@ import sys
 import threading
 from bisect import bisect_left
 from collections import OrderedDict, deque
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from itertools import islice
 
 from telha_queue._internal.platform import after_fork
 from telha_queue.model.workflow_rows import Rows
 from telha_queue.render.workflows import MAX_STEP
-from telha_queue.workflows.steps import Step, decode_step, read_open_step
+from telha_queue.workflows.steps import Arrival, Step, decode_step, read_open_step
 
 PAGE_STEPS = 100
 MAX_CACHE_BYTES = 32 * 2**20
@@ -90,6 +90,8 @@ class History:
         self.has_open_row = False
         self.failed: Step | None = None
         """The function's step that failed in the last run, once all steps have been read."""
+        self.arrivals: dict[tuple[int, int], int] = {}
+        """Those of the steps that have been read: the last step of each task, by its loop and position."""
         self._rows = rows
         self._unread: Iterator[Step] = iter(())
         self._prefix = _Prefix()
@@ -106,6 +108,7 @@ class History:
             if (first := next(from_last, None)) is not None and decode_step(first[1]) == prefix.steps[-1]:
                 self._prefix, rows = prefix, from_last
                 self.ahead.extend(prefix.steps)
+                self._add_arrivals(each for step in prefix.steps if step.arrivals for each in step.arrivals)
         self._unread = self._read(rows)
         uncached = next(self._unread, None)
         if uncached is not None:
@@ -142,6 +145,7 @@ class History:
     def _read(self, rows: Iterator[tuple[bytes, bytes]]) -> Iterator[Step]:
         for _, row in rows:
             step = decode_step(row)
+            self._add_arrivals(step.arrivals)
             if step.ended_at is None:
                 self.has_open_row = True
                 if step.type != "step":  # nothing of a failed step is stored, so a corrected deploy may replace it
@@ -151,6 +155,10 @@ class History:
                 return
             self.remember(step, len(row))
             yield step
+
+    def _add_arrivals(self, arrivals: Iterable[Arrival]) -> None:
+        for loop, position, last_step in arrivals:
+            self.arrivals[loop, position] = last_step
 
     def remember(self, step: Step, row_bytes: int) -> None:
         """Add the next stored step to those that will be cached, if they all fit."""

@@ -8,9 +8,19 @@ from random import Random
 import pytest
 
 from telha_queue import JobState
+from telha_queue.workflows.overlap import branches
 from tests.seed import SEED
 from tests.selection import scaled
-from tests.workflows.harness import Calls, Run
+from tests.workflows.harness import Calls, Run, workflow_task
+
+
+async def iterations(number):
+    for _ in range(number):
+        await asyncio.sleep(0)  # sleep: the number of iterations decides which task ends first
+
+
+async def value_of(task):
+    return await task
 
 
 class Arrivals:
@@ -23,17 +33,20 @@ class Arrivals:
         self.body = random.choice([["charge"], ["charge", "mail"]])
         self.limit, self.names_items = random.randint(2, 5), random.random() < 0.5
         self.branches = {item: random.choice([["fetch"], ["fetch", "parse"]]) for item in self.items}
+        self.preparation = random.choice(["none", "step", "step between tasks", "all tasks"])
+        self.form = random.choice(["tasks", "coroutines", "wrappers", "nested tasks"])
+        self.delays = {item: random.choice([0, 5, 50]) for item in self.items}
         self.missing = random.choice([None, self.items[0]])
         found = [item for item in self.items if item != self.missing]
         self.expected = [(name, item) for item in found for name in self.branches[item] + self.body]
         self.failing = set(random.sample(self.expected, random.randint(0, 2)))
-        self.may_queue_behind_new_step = bool(self.failing) and self.limit < len(self.items)
         if self.missing:
             self.expected.append(("report", self.missing))
+        if self.preparation.startswith("step"):
+            self.expected.append(("prepare", "all"))
 
     async def work(self, name, item):
-        for _ in range(self.random.choice([0, 10, 100])):
-            await asyncio.sleep(0)  # sleep: the number of iterations decides which step ends first
+        await iterations(self.random.choice([0, 10, 100]))
         if (name, item) == ("fetch", self.missing):
             raise LookupError
         if (name, item) in self.failing:
@@ -50,15 +63,30 @@ class Arrivals:
 
     async def branch(self, flow, semaphore, item):
         async with semaphore:
-            await self.steps(flow, self.branches[item], item)
+            steps = self.steps(flow, self.branches[item], item)
+            await (asyncio.create_task(steps) if self.form == "nested tasks" else steps)
+        await iterations(self.delays[item])
         return item
 
-    async def flow_function(self, flow):
+    async def start(self, flow):
+        semaphore, tasks = asyncio.Semaphore(self.limit), []
         items = self.random.sample(self.items, len(self.items))  # `as_completed` starts coroutines in any order
-        if self.may_queue_behind_new_step:
-            items.sort()
-        semaphore = asyncio.Semaphore(self.limit)
-        tasks = [asyncio.create_task(self.branch(flow, semaphore, item)) for item in items]
+        if self.form == "coroutines":
+            if self.preparation.startswith("step"):
+                await self.steps(flow, ["prepare"], "all")
+            return [self.branch(flow, semaphore, item) for item in items]
+        for item in self.items:
+            tasks.append(asyncio.create_task(self.branch(flow, semaphore, item)))
+            if self.preparation == "step between tasks" and len(tasks) == 1:
+                await self.steps(flow, ["prepare"], "all")
+        if self.preparation == "step":
+            await self.steps(flow, ["prepare"], "all")
+        elif self.preparation == "all tasks":
+            await asyncio.gather(*tasks, return_exceptions=True)
+        return [*map(value_of, tasks)] if self.form == "wrappers" else tasks
+
+    async def flow_function(self, flow):
+        tasks = await self.start(flow)
         collected = []
         for arrival in asyncio.as_completed(tasks):
             try:
@@ -79,7 +107,7 @@ class Arrivals:
 
 
 def test_loop_over_as_completed_runs_each_step_once_and_gets_its_own_values(queue, clock):
-    for number in range(scaled(40)):
+    for number in range(scaled(60)):
         program = Arrivals(Random(f"{SEED} {number}"))
         record = finish(Run(queue, program.flow_function), clock, runs=12)
         assert (program.wrong_values, program.ran) == ([], Counter(program.expected)), (number, record.last_error)
@@ -209,6 +237,101 @@ def test_branch_keeps_its_place_with_tasks_or_an_error_of_its_own(queue, clock, 
     assert orders == [[3, 2, 1, 0]] * 2
 
 
+async def reversed_arrivals(flow, items, seen):
+    """Return the items as they arrive. The first time, their branches end in reverse order, after all their steps."""
+    is_first_time = items not in seen
+    seen.add(items)
+    barrier = asyncio.Barrier(len(items))
+
+    async def branch(index):
+        await flow.step("fetch", str, items[index])
+        await barrier.wait()
+        await iterations(5 * (len(items) - index if is_first_time else index))
+        return items[index]
+
+    tasks = [asyncio.create_task(branch(index)) for index in range(len(items))]
+    return "".join([await each for each in asyncio.as_completed(tasks)])
+
+
+def test_order_is_stored_with_a_step_that_waits(queue, clock):
+    seen = set()
+
+    async def flow_function(flow):
+        return [await flow.wait(item) for item in await reversed_arrivals(flow, "abcde", seen)]
+
+    run = Run(queue, flow_function)
+    for item in "edcba":
+        assert run.run().last_error is None
+        run.signal(item, item.upper())
+    assert run.result() == [*"EDCBA"]
+
+
+def test_each_loop_and_each_round_has_its_own_order(queue, clock):
+    orders, seen = [], set()
+
+    async def flow_function(flow):
+        arrived = []
+        for items in ("uvw", "xyz") if orders else ("abcd",):
+            arrived.append(await reversed_arrivals(flow, items, seen))
+            await flow.sleep("pause", 1)
+        orders.append(arrived)
+        if len(orders) == 1:
+            await reversed_arrivals(flow, "pqrs", seen)
+            await flow.restart(workflow_task(flow_function).spec())
+
+    finish(Run(queue, flow_function), clock)
+    assert orders == [["dcba"], ["wvu", "zyx"]]
+
+
+@pytest.mark.parametrize("has_endless_task", [False, True])
+def test_loop_goes_on_without_a_task_that_a_deploy_has_changed(queue, clock, monkeypatch, has_endless_task):
+    monkeypatch.setattr(branches, "STALL_SECS", 0.01 if has_endless_task else 3600)
+    versions = ["old"]
+
+    async def flow_function(flow):
+        has_arrived = asyncio.Event()
+
+        async def branch(item):
+            if item == "a" and versions == ["old"]:
+                await flow.step("check", int)
+            if item == "b":
+                await flow.step("fetch", has_arrived.wait)
+            return item
+
+        tasks = [asyncio.create_task(branch(item)) for item in "ab"]
+        endless = [asyncio.create_task(asyncio.Event().wait())] if has_endless_task else []
+        arrived = []
+        for arrival in asyncio.as_completed(tasks + endless):
+            arrived.append(await arrival)
+            has_arrived.set()
+            if len(arrived) == len(tasks):
+                break
+        for task in endless:
+            task.cancel()
+        await flow.sleep("pause", 1)
+        return arrived
+
+    (run := Run(queue, flow_function)).run()
+    versions.append("new")
+    finish(run, clock)
+    assert run.result() == ["b", "a"]
+
+
+def test_loop_over_the_result_of_wait_has_the_same_order_in_every_run(queue, clock):
+    calls, orders, earlier_tasks = Calls(), [], []
+
+    async def flow_function(flow):
+        tasks = [asyncio.create_task(flow.step("fetch", int, item)) for item in range(20)]
+        earlier_tasks.append(tasks)  # so that the tasks of the next run have other addresses
+        done, _ = await asyncio.wait(tasks)
+        orders.append([await flow.step("save", calls, task.result()) for task in done])
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, sorted(calls)) == (JobState.COMPLETED, [*range(20)]), record.last_error
+    assert orders == [calls, calls]
+
+
 def test_loop_over_wait_makes_no_more_rounds_in_a_replay(queue, clock):
     calls = Calls()
 
@@ -234,7 +357,7 @@ def test_loop_over_wait_makes_no_more_rounds_in_a_replay(queue, clock):
     assert (record.state, calls) == (JobState.COMPLETED, [4, 0]), record.last_error
 
 
-def test_replayed_branches_run_in_the_order_of_their_calls_and_end_in_stored_order(queue, clock):
+def test_replayed_branches_run_in_the_order_of_their_calls_and_arrive_in_stored_order(queue, clock):
     async def flow_function(flow):
         turns, returned, ended = [asyncio.Event() for _ in range(3)], [], []
         turns[2].set()

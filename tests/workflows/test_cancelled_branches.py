@@ -156,6 +156,60 @@ def test_step_that_the_main_task_began_alone_is_interrupted_and_the_workflow_res
     assert calls == ["escalate", "refund"]
 
 
+def test_spared_step_keeps_its_task_and_its_own_timeout(queue):
+    seen = []
+
+    async def flow_function(flow):
+        order = Order(flow, Calls())
+
+        async def refund():
+            async with asyncio.timeout(None) as deadline:
+                await order._refund()
+                deadline.reschedule(0)
+                await asyncio.Event().wait()
+
+        async def refund_in_time():
+            with suppress(TimeoutError):
+                await refund()
+            seen.append(asyncio.current_task())
+
+        async def branch():
+            try:
+                await flow.step("refund", refund_in_time)
+            except asyncio.CancelledError:
+                seen.extend([asyncio.current_task(), asyncio.current_task().cancelling()])
+                raise
+
+        with pytest.raises(ExceptionGroup):
+            await two_tasks(branch, order.fail_after_a_late_step)
+
+    (run := Run(queue, flow_function)).result()
+    step_task, branch_task, cancellations = seen
+    assert (step_task, cancellations) == (branch_task, 1)
+    assert [step.name for step in run.steps] == ["search", "refund"]
+
+
+def test_lost_lease_cancels_a_spared_step(queue):
+    calls = Calls()
+
+    async def flow_function(flow):
+        order = Order(flow, calls)
+
+        async def hang():
+            await order._refund()
+            flow.job.lost.set("timeout")
+            try:
+                await asyncio.Event().wait()
+            finally:
+                calls("cancelled")
+
+        await two_tasks(partial(flow.step, "hang", hang), order.fail_after_a_late_step)
+
+    (run := Run(queue, flow_function, max_attempts=1)).run()
+    assert calls == ["refund", "cancelled"]
+    assert [step.name for step in run.steps] == ["search"]
+
+
 def test_retry_after_an_uncaught_failure_does_not_repeat_the_running_step(queue, clock):
     calls = Calls()
 
@@ -321,6 +375,12 @@ async def in_the_block_of_a_group(body):
         heartbeat.cancel()
 
 
+async def in_a_task_of_a_group(body):
+    await in_the_block_of_a_group(partial(under_wait_for, body))
+    async with asyncio.TaskGroup() as group:
+        group.create_task(body())
+
+
 async def after_a_group(body):
     async with asyncio.TaskGroup() as group:
         group.create_task(asyncio.sleep(0))  # sleep: any task that ends
@@ -330,9 +390,17 @@ async def after_a_group(body):
 @pytest.mark.parametrize("has_task_factory", [False, True])
 @pytest.mark.parametrize(
     "around",
-    [beside_a_watcher, in_a_task, under_wait_for, beside_the_tasks_of_a_client, in_the_block_of_a_group, after_a_group],
+    [
+        beside_a_watcher,
+        in_a_task,
+        under_wait_for,
+        beside_the_tasks_of_a_client,
+        in_the_block_of_a_group,
+        in_a_task_of_a_group,
+        after_a_group,
+    ],
 )
-def test_lone_step_outside_the_tasks_of_a_group_runs_in_the_task_of_its_caller(queue, around, has_task_factory):
+def test_lone_step_runs_in_the_task_of_its_caller(queue, around, has_task_factory):
     """SQLAlchemy's scoped sessions and anyio's cancel scopes belong to one task."""
     tasks = []
 
@@ -355,5 +423,5 @@ def test_lone_step_outside_the_tasks_of_a_group_runs_in_the_task_of_its_caller(q
     run = Run(queue, flow_function)
     run_due(queue, [task("flow", codec=JSON)(handler)], scope=ACME)
     assert run.record.state is JobState.COMPLETED, run.record.last_error
-    caller, step = tasks
-    assert step is caller
+    assert tasks
+    assert tasks[::2] == tasks[1::2]

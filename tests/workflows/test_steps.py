@@ -352,7 +352,16 @@ def test_rejected_retry_changes_nothing(queue):
     assert (run.record.state, len(run.steps)) == (JobState.DEAD, 3)
 
 
-@pytest.mark.parametrize("row", [b"", b"[]", b'{"number":"1","type":"step","name":"a","started_at":1}\n'])
+@pytest.mark.parametrize(
+    "row",
+    [
+        b"",
+        b"[]",
+        b'{"number":"1","type":"step","name":"a","started_at":1}\n',
+        b'{"number":1,"type":"step","name":"a","started_at":1,"arrivals":[[0,0]]}\n',
+        b'{"number":1,"type":"step","name":"a","started_at":1,"arrivals":[[0,0,[]]]}\n',
+    ],
+)
 def test_foreign_row_is_reported(queue, row):
     run = Run(queue, lambda flow: None)
     with queue.transaction() as tx:
