@@ -14,6 +14,7 @@ from telha_queue.testing import START_US, ManualClock, run_due
 from telha_queue.worker.leasing.stop_reports import report_stop
 from telha_queue.workflows import send_signal
 from tests.compat import (
+    stored_arrivals,
     stored_checkpoints,
     stored_clean_up,
     stored_deaths,
@@ -133,6 +134,15 @@ def test_stored_overlapping_steps_and_postponed_reaction_continue(app):
     run_due(app.queue, app.tasks)
     assert (handle.result(0), [item.value for item in handle.output()]) == (["hotel", "car"], ["searching"])
     assert effects == [("failed", "unreadable")]
+
+
+@pytest.mark.parametrize("app", ["format_1_arrivals"], indirect=True)
+def test_stored_loop_over_as_completed_keeps_its_order(app):
+    collect = stored_arrivals.declare(app, saved := [])
+    handle = collect.handle(app.queue.list(ACME, kinds="collect")[0].job_id)
+    handle.signal("end", True)
+    run_due(app.queue, app.tasks)
+    assert (handle.result(0), saved) == ([2, 1, 0], [])
 
 
 @pytest.mark.parametrize("app", ["format_1_postponed"], indirect=True)
