@@ -91,7 +91,7 @@ class History:
         self.failed: Step | None = None
         """The function's step that failed in the last run, once all steps have been read."""
         self.arrivals: dict[tuple[int, int], int] = {}
-        """Those of the steps that have been read: the last step of each task, by its loop and position."""
+        """Maps a loop and a position to the last step of that task, for the steps that have been read."""
         self._rows = rows
         self._unread: Iterator[Step] = iter(())
         self._prefix = _Prefix()

@@ -35,6 +35,7 @@ class Arrivals:
         self.branches = {item: random.choice([["fetch"], ["fetch", "parse"]]) for item in self.items}
         self.preparation = random.choice(["none", "step", "step between tasks", "all tasks"])
         self.form = random.choice(["tasks", "coroutines", "wrappers", "nested tasks"])
+        self.has_shared_task, self.has_helper = random.random() < 0.3, random.random() < 0.3
         self.delays = {item: random.choice([0, 5, 50]) for item in self.items}
         self.missing = random.choice([None, self.items[0]])
         found = [item for item in self.items if item != self.missing]
@@ -42,6 +43,8 @@ class Arrivals:
         self.failing = set(random.sample(self.expected, random.randint(0, 2)))
         if self.missing:
             self.expected.append(("report", self.missing))
+        if self.has_shared_task:
+            self.expected.append(("share", "all"))
         if self.preparation.startswith("step"):
             self.expected.append(("prepare", "all"))
 
@@ -61,22 +64,24 @@ class Arrivals:
             if value != f"{name} {item}":
                 self.wrong_values.append((name, item, value))
 
-    async def branch(self, flow, semaphore, item):
+    async def branch(self, flow, semaphore, shared, item):
         async with semaphore:
             steps = self.steps(flow, self.branches[item], item)
             await (asyncio.create_task(steps) if self.form == "nested tasks" else steps)
+        await shared
         await iterations(self.delays[item])
         return item
 
     async def start(self, flow):
         semaphore, tasks = asyncio.Semaphore(self.limit), []
+        shared = asyncio.create_task(self.steps(flow, ["share"] * self.has_shared_task, "all"))
         items = self.random.sample(self.items, len(self.items))  # `as_completed` starts coroutines in any order
         if self.form == "coroutines":
             if self.preparation.startswith("step"):
                 await self.steps(flow, ["prepare"], "all")
-            return [self.branch(flow, semaphore, item) for item in items]
+            return [self.branch(flow, semaphore, shared, item) for item in items]
         for item in self.items:
-            tasks.append(asyncio.create_task(self.branch(flow, semaphore, item)))
+            tasks.append(asyncio.create_task(self.branch(flow, semaphore, shared, item)))
             if self.preparation == "step between tasks" and len(tasks) == 1:
                 await self.steps(flow, ["prepare"], "all")
         if self.preparation == "step":
@@ -86,7 +91,8 @@ class Arrivals:
         return [*map(value_of, tasks)] if self.form == "wrappers" else tasks
 
     async def flow_function(self, flow):
-        tasks = await self.start(flow)
+        starting = self.start(flow)
+        tasks = await (asyncio.create_task(starting) if self.has_helper else starting)
         collected = []
         for arrival in asyncio.as_completed(tasks):
             try:
@@ -317,19 +323,78 @@ def test_loop_goes_on_without_a_task_that_a_deploy_has_changed(queue, clock, mon
     assert run.result() == ["b", "a"]
 
 
-def test_loop_over_the_result_of_wait_has_the_same_order_in_every_run(queue, clock):
-    calls, orders, earlier_tasks = Calls(), [], []
+def test_loop_waits_for_a_task_that_is_behind_a_running_step(queue, clock, monkeypatch):
+    monkeypatch.setattr(branches, "STALL_SECS", 0.005)
+    errors = [ConnectionError()]
+
+    async def slow():
+        if errors:
+            raise errors.pop()
+        await asyncio.sleep(0.05)  # sleep: outlasts the limit for an idle flow
 
     async def flow_function(flow):
-        tasks = [asyncio.create_task(flow.step("fetch", int, item)) for item in range(20)]
+        lock, has_arrived = asyncio.Lock(), {item: asyncio.Event() for item in "ab"}
+        is_first_run = flow.job.record.lease_generation == 1
+
+        async def first():
+            async with lock:
+                await asyncio.gather(flow.step("a", str), flow.step("also a", str))
+            return "a"
+
+        async def second():
+            await flow.step("b", has_arrived["a"].wait)
+            return "b"
+
+        async def failing():
+            if is_first_run:
+                await has_arrived["b"].wait()
+                await flow.step("save", str)
+            async with lock:
+                await flow.step("slow", slow)
+            return "c"
+
+        arrived = ""
+        for arrival in asyncio.as_completed([asyncio.create_task(each()) for each in (failing, first, second)]):
+            arrived += await arrival
+            has_arrived.get(arrived[-1], asyncio.Event()).set()
+        return arrived
+
+    finish(run := Run(queue, flow_function), clock)
+    assert run.result() == "abc"
+
+
+def test_each_arrival_is_stored_once(queue, clock):
+    finish(run := Run(queue, saving_as_completed(Calls())), clock)
+    assert [each for step in run.steps for each in step.arrivals] == [(0, 0, 1), (0, 1, 3), (0, 2, 5)]
+
+
+def test_order_does_not_make_a_value_too_large(queue):
+    async def flow_function(flow):
+        for arrival in asyncio.as_completed([iterations(0) for _ in range(200)]):
+            await arrival
+        return len(await flow.step("large", lambda: "x" * (queue.config.max_payload_bytes - 500)))
+
+    assert Run(queue, flow_function).result() == queue.config.max_payload_bytes - 500
+
+
+@pytest.mark.parametrize("has_helper", [False, True])
+def test_result_of_wait_has_the_same_order_in_every_run_and_job(queue, clock, has_helper):
+    """An imported job has another id."""
+    orders, earlier_tasks = [], []
+
+    async def start(flow):
+        return [asyncio.create_task(flow.step("fetch", int, item)) for item in range(20)]
+
+    async def flow_function(flow):
+        tasks = await (asyncio.create_task(start(flow)) if has_helper else start(flow))
         earlier_tasks.append(tasks)  # so that the tasks of the next run have other addresses
         done, _ = await asyncio.wait(tasks)
-        orders.append([await flow.step("save", calls, task.result()) for task in done])
+        orders.append([task.result() for task in done])
         await flow.sleep("pause", 1)
 
-    record = finish(Run(queue, flow_function), clock)
-    assert (record.state, sorted(calls)) == (JobState.COMPLETED, [*range(20)]), record.last_error
-    assert orders == [calls, calls]
+    for _ in range(2):
+        finish(Run(queue, flow_function), clock)
+    assert orders == [[*range(20)]] * 4
 
 
 def test_loop_over_wait_makes_no_more_rounds_in_a_replay(queue, clock):

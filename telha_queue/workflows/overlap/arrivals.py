@@ -1,8 +1,8 @@
 """Lets `asyncio.as_completed` yield its tasks in the same order in every run.
 
 Each call of that function in the workflow's own task is a *loop*. A task *arrives* when the loop learns that it has
-ended. The arrival is stored with the workflow's next step, and names the task by its `last_step`. A replay holds back
-the news of each ended task until the tasks that first arrived before it have arrived again.
+ended. The arrival is stored with the workflow's next step, and names the task by its `last_step`. A replay delays each
+task's done callback until the tasks before it in the stored order have arrived.
 """
 
 from __future__ import annotations
@@ -23,10 +23,10 @@ class Arrivals:
         self._numbers = count()
         self._latest: _Loop | None = None
 
-    def watch(self, task: ObservedTask, report: DoneCallback) -> DoneCallback:
-        """Return the done callback that replaces `report`, which a loop adds to all its tasks at once."""
-        if self._latest is None or self._latest.report != report:
-            self._latest = _Loop(self._replay, next(self._numbers), report, self._stall_secs)
+    def watch(self, task: ObservedTask, on_done: DoneCallback) -> DoneCallback:
+        """Return the done callback that replaces `on_done`, which a loop adds to all its tasks at once."""
+        if self._latest is None or self._latest.on_done != on_done:
+            self._latest = _Loop(self._replay, next(self._numbers), on_done, self._stall_secs)
         return self._latest.watch(task)
 
     def close(self) -> None:
@@ -35,13 +35,14 @@ class Arrivals:
 
 
 class _Loop:
-    """An expected task may never arrive, for example if a deploy has changed its steps.
+    """One call of `asyncio.as_completed`.
 
-    The loop stops waiting for it once all tasks have ended, or once the workflow has been idle for `stall_secs`.
+    An expected task may never arrive, for example if a deploy has changed its steps. The loop skips its position once
+    all tasks have ended, or once the flow has been idle for `stall_secs`.
     """
 
-    def __init__(self, replay: OverlappingReplay, number: int, report: DoneCallback, stall_secs: float) -> None:
-        self.report = report
+    def __init__(self, replay: OverlappingReplay, number: int, on_done: DoneCallback, stall_secs: float) -> None:
+        self.on_done = on_done
         self._replay, self._number, self._stall_secs = replay, number, stall_secs
         self._event_loop = asyncio.get_running_loop()
         self._position = 0
@@ -78,7 +79,7 @@ class _Loop:
 
     def _arrive(self, last_step: int) -> None:
         tasks = self._held[last_step]
-        self.report(tasks.popleft())
+        self.on_done(tasks.popleft())
         if not tasks:
             del self._held[last_step]
 

@@ -1,8 +1,8 @@
 """Replays the calls that an error once cancelled, which therefore have no stored step.
 
-A replay can reach such a call before it has raised the error again. The cancellation must then not overtake the error:
-it *waits* for the error, which cancels the task again, at the last point before anything could mistake it for the
-outcome. It unwinds everything below that point at once, because the call may hold a lock that the failing task needs.
+A replay can reach such a call before the error is raised again. The call is cancelled at once, to release locks that
+the failing task may need. Its branch then waits for the error, so that the workflow sees that and not CancelledError.
+If the cancellation would reach the workflow's own task or hide an agent's error, the call itself waits instead.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ _unwinding: ContextVar[_Unwinding | None] = ContextVar("telha_unwinding", defaul
 
 
 class CancelledCalls:
-    """Those of one run. There are two points at which a cancellation waits: the call, and the end of its branch."""
+    """Decides for one run whether a cancellation waits for the error in the call, or at the end of its branch."""
 
     def __init__(self, own_task: asyncio.Task[Any] | None, stall_secs: float) -> None:
         self._own_task, self._stall_secs = own_task, stall_secs

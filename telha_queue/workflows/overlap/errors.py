@@ -160,7 +160,7 @@ class RaisedErrors(dict[int, RaisedError]):
         """Record an error that is being raised in the current task."""
         if not self:
             self.clear()  # the indexes would keep tasks alive
-        creators = dict.fromkeys(task for each in _creators.get() if (task := each()) is not None)
+        creators = dict.fromkeys(current_creators())
         awaited = dict.fromkeys(current_with_awaiters(creators))
         self[key := next(_keys)] = raised = RaisedError(error, is_in_stretch, [*(awaited | creators)], len(awaited))
         self._keys_by_error.setdefault(id(error), []).append(key)
@@ -282,6 +282,11 @@ class RaisedErrors(dict[int, RaisedError]):
                 exception_of(future)  # the run may end before it awaits that task, which asyncio would log
         super().clear()
         self._keys_by_future, self._keys_by_error, self._reads, self._batches = {}, {}, {}, {}
+
+
+def current_creators() -> list[asyncio.Task[Any]]:
+    """Return the tasks of `_creators` that still exist."""
+    return [task for each in _creators.get() if (task := each()) is not None]
 
 
 def _parts_of(error: BaseException | None, leaves: Container[int] = ()) -> set[int]:

@@ -91,10 +91,10 @@ class Shields:
     # The cause of a cancellation
 
     def blame_sibling(self) -> bool:
-        """Record that a call is being cancelled, and return whether a sibling's error is the cause.
+        """Return whether a cancellation comes from a sibling's error, and not from a timeout or the worker.
 
-        Otherwise it is a timeout or the worker. A failed group stays the cause for the rest of the stretch, because
-        the calls that it has cancelled may outlast it.
+        A failed group is recorded as the cause for the rest of the stretch, because the calls that it has cancelled
+        may outlast it.
         """
         replay = self._replay
         if (stretch := replay.stretch) is None or self._is_closed or replay.job.lost:
