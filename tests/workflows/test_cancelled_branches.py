@@ -118,20 +118,31 @@ def test_running_step_is_stored_and_the_workflow_resumes(queue, clock, group, fa
     assert calls == ["refund", "escalate"]
 
 
-def test_cancelled_branch_that_the_block_awaits_frees_its_lock_in_a_replay(queue, clock, monkeypatch):
-    monkeypatch.setattr(branches, "STALL_SECS", 3600)
+@pytest.mark.parametrize("is_in_step", [False, True])
+def test_cancelled_branch_that_the_block_awaits_frees_its_lock_in_a_replay(queue, clock, monkeypatch, is_in_step):
+    monkeypatch.setattr(branches, "STALL_SECS", 0.2 if is_in_step else 3600)
     calls = Calls()
 
     async def flow_function(flow):
-        order = Order(flow, calls)
-        lock = asyncio.Lock() if flow.job.record.lease_generation > 1 else nullcontext()
+        order, is_replay = Order(flow, calls), flow.job.record.lease_generation > 1
+        lock = asyncio.Lock() if is_replay else nullcontext()
+
+        async def refund():
+            if is_in_step:
+                await flow.step("refund", order._refund)
+                return
+            await flow.step("prepare", order._has_begun.set)
+            order._has_begun.set()
+            if not is_replay:
+                await asyncio.Event().wait()
+            await flow.step("confirm", calls, "confirm")
 
         async def locked(branch):
             async with lock:
                 await branch()
 
         try:
-            await tasks_in_turn_in_the_block(partial(locked, order.refund), partial(locked, order.fail_after_gather))
+            await tasks_in_turn_in_the_block(partial(locked, refund), partial(locked, order.fail_after_gather))
         except* LookupError:
             await flow.step("escalate", calls, "escalate")
         await flow.sleep("pause", 1)
@@ -139,7 +150,7 @@ def test_cancelled_branch_that_the_block_awaits_frees_its_lock_in_a_replay(queue
     (run := Run(queue, flow_function)).run()
     clock.advance(1)
     run.result()
-    assert calls == ["refund", "escalate"]
+    assert calls == ["refund"] * is_in_step + ["escalate"]
 
 
 @pytest.mark.parametrize("failure", ["fail_after_a_late_step", "fail_after_gather"])
@@ -154,6 +165,27 @@ def test_step_that_the_main_task_began_alone_is_interrupted_and_the_workflow_res
     clock.advance(1)
     run.result()
     assert calls == ["escalate", "refund"]
+
+
+@pytest.mark.parametrize("group", [two_tasks, gather_in_the_block, task_in_the_block, failing_block, nested_groups])
+@pytest.mark.parametrize("failure", ["fail_after_a_late_step", "fail_after_gather"])
+def test_value_of_a_spared_step_reaches_its_branch_in_no_run(queue, clock, group, failure):
+    calls, delivered = Calls(), []
+
+    async def flow_function(flow):
+        order = Order(flow, calls)
+
+        async def branch():
+            delivered.append(await flow.step("refund", order._refund))
+
+        with suppress(ExceptionGroup):
+            await group(branch, getattr(order, failure))
+        await flow.sleep("pause", 1)
+
+    (run := Run(queue, flow_function)).run()
+    clock.advance(1)
+    run.result()
+    assert (calls, delivered) == (["refund"], [])
 
 
 def test_spared_step_keeps_its_task_and_its_own_timeout(queue):

@@ -1,8 +1,9 @@
-"""Replays the calls that an error once cancelled, which therefore have no stored step.
+"""Replays the calls that an error once cancelled.
 
-A replay can reach such a call before the error is raised again. The call is cancelled at once, to release locks that
-the failing task may need. Its branch then waits for the error, so that the workflow sees that and not CancelledError.
-If the cancellation would reach the workflow's own task or hide an agent's error, the call itself waits instead.
+Most have no stored step. A replay can reach such a call before the error is raised again. The call is cancelled at
+once, to release locks that the failing task may need. Its branch then waits for the error, so that the workflow sees
+that and not CancelledError. If the cancellation would reach the workflow's own task or hide an agent's error, the call
+itself waits instead.
 """
 
 from __future__ import annotations
@@ -47,6 +48,13 @@ class CancelledCalls:
             return not call.is_branch
         turns, _ = call.turn
         return turns.caller() is self._own_task or call.turn in self._failed_turns
+
+    async def withhold_value(self) -> None:
+        """Let the error cancel a call whose step was stored nevertheless.
+
+        If the call holds a lock that the failing task needs, it must go on before the replay's other waits give up.
+        """
+        await sleep(self._stall_secs / 2)
 
     def unwind(self) -> NoReturn:
         """Cancel the current call of a branch."""

@@ -61,7 +61,7 @@ class Shields:
             del error
 
     async def _in_callers_task(self, call: FlowCall, task: ObservedTask, run: Callable[[], Awaitable[Any]]) -> Any:
-        lost: asyncio.Future[None] | None = None
+        lost: asyncio.Task[None] | None = None
 
         def must_postpone() -> bool:
             nonlocal lost
@@ -77,16 +77,15 @@ class Shields:
             if lost is not None:
                 lost.cancel()
 
-    def _spare(self, call: FlowCall, task: asyncio.Task[Any]) -> asyncio.Future[None]:
-        """Return a future that passes the job's timeout on to `task`, because a `TaskGroup` cancels only once."""
+    def _spare(self, call: FlowCall, task: asyncio.Task[Any]) -> asyncio.Task[None]:
+        """Return a task that passes the job's timeout on to `task`, because a `TaskGroup` cancels only once."""
 
-        def on_lost(lost: asyncio.Future[None]) -> None:
-            if not lost.cancelled():
-                task.cancel()
+        async def cancel_when_lost() -> None:
+            await self._replay.job.lost
+            task.cancel()
 
-        call.is_cancelled, lost = True, asyncio.ensure_future(self._replay.job.lost)
-        lost.add_done_callback(on_lost)
-        return lost
+        call.is_cancelled = True
+        return asyncio.Task(cancel_when_lost())  # the loop's factory would count it among the workflow's tasks
 
     # The cause of a cancellation
 

@@ -42,6 +42,8 @@ class Stretch:
         self.failed_groups: set[asyncio.TaskGroup] = set()
         """The groups in which a task or the block has raised."""
         self.has_cancellation = False
+        self.cancelled_calls: list[FlowCall] = []
+        """Those that an error has cancelled in this run. Some have stored their steps nevertheless."""
 
 
 class FirstRound:
