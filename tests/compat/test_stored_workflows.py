@@ -137,7 +137,7 @@ def test_stored_overlapping_steps_and_postponed_reaction_continue(app):
 
 
 @pytest.mark.parametrize("app", ["format_1_arrivals"], indirect=True)
-def test_stored_loop_over_as_completed_keeps_its_order(app):
+def test_stored_order_of_a_loop_and_undelivered_value_are_replayed(app):
     collect = stored_arrivals.declare(app, saved := [])
     handle = collect.handle(app.queue.list(ACME, kinds="collect")[0].job_id)
     handle.signal("end", True)

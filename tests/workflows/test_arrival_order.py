@@ -2,6 +2,7 @@
 
 import asyncio
 from collections import Counter
+from contextlib import suppress
 from itertools import count
 from random import Random
 
@@ -377,24 +378,18 @@ def test_order_does_not_make_a_value_too_large(queue):
     assert Run(queue, flow_function).result() == queue.config.max_payload_bytes - 500
 
 
-@pytest.mark.parametrize("has_helper", [False, True])
-def test_result_of_wait_has_the_same_order_in_every_run_and_job(queue, clock, has_helper):
-    """An imported job has another id."""
-    orders, earlier_tasks = [], []
-
-    async def start(flow):
-        return [asyncio.create_task(flow.step("fetch", int, item)) for item in range(20)]
+def test_order_is_found_although_the_next_step_has_failed(queue, clock):
+    seen, calls = set(), Calls(check=[LookupError()])
 
     async def flow_function(flow):
-        tasks = await (asyncio.create_task(start(flow)) if has_helper else start(flow))
-        earlier_tasks.append(tasks)  # so that the tasks of the next run have other addresses
-        done, _ = await asyncio.wait(tasks)
-        orders.append([task.result() for task in done])
+        arrived = await reversed_arrivals(flow, "abc", seen)
+        with suppress(LookupError):
+            await flow.step("check", calls, "check")
         await flow.sleep("pause", 1)
+        return arrived
 
-    for _ in range(2):
-        finish(Run(queue, flow_function), clock)
-    assert orders == [[*range(20)]] * 4
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), calls) == ("cba", ["check"])
 
 
 def test_loop_over_wait_makes_no_more_rounds_in_a_replay(queue, clock):

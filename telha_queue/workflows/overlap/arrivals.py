@@ -37,8 +37,8 @@ class Arrivals:
 class _Loop:
     """One call of `asyncio.as_completed`.
 
-    An expected task may never arrive, for example if a deploy has changed its steps. The loop skips its position once
-    all tasks have ended, or once the flow has been idle for `stall_secs`.
+    An expected task may never arrive, for example if a deploy has changed its steps. The loop stops waiting for good
+    once all tasks have ended, or once the flow has been idle for `stall_secs`.
     """
 
     def __init__(self, replay: OverlappingReplay, number: int, on_done: DoneCallback, stall_secs: float) -> None:
@@ -47,6 +47,7 @@ class _Loop:
         self._event_loop = asyncio.get_running_loop()
         self._position = 0
         self._running_tasks = 0
+        self._has_stalled = False
         self._held: dict[int, deque[ObservedTask]] = {}
         """The tasks that have ended and have yet to arrive, by `last_step`."""
         self._timer: asyncio.TimerHandle | None = None
@@ -58,9 +59,9 @@ class _Loop:
     def _on_ended(self, task: ObservedTask) -> None:
         self._running_tasks -= 1
         self._held.setdefault(task.last_step, deque()).append(task)
-        self._release(may_wait=self._running_tasks > 0)
+        self._release()
 
-    def _release(self, *, may_wait: bool) -> None:
+    def _release(self) -> None:
         if self._timer is not None:
             self._timer.cancel()
             self._timer = None
@@ -72,7 +73,7 @@ class _Loop:
                 self._arrive(last_step)
             elif expected in self._held:
                 self._arrive(expected)
-            elif may_wait:
+            elif self._running_tasks and not self._has_stalled:
                 self._timer = self._event_loop.call_later(self._stall_secs, self._on_timer, self._activity())
                 return
             self._position += 1
@@ -85,7 +86,8 @@ class _Loop:
 
     def _on_timer(self, earlier_activity: tuple[int, int]) -> None:
         """While a step runs, the expected task may be waiting for a semaphore that its branch holds."""
-        self._release(may_wait=bool(self._replay.calls) or self._activity() != earlier_activity)
+        self._has_stalled = not self._replay.calls and self._activity() == earlier_activity
+        self._release()
 
     def _activity(self) -> tuple[int, int]:
         """Return a value that changes whenever a call of the flow begins or ends."""

@@ -85,7 +85,7 @@ class Shields:
             task.cancel()
 
         call.is_cancelled = True
-        return asyncio.Task(cancel_when_lost())  # the loop's factory would count it among the workflow's tasks
+        return asyncio.Task(cancel_when_lost())  # the loop's factory would treat it as one of the workflow's tasks
 
     # The cause of a cancellation
 
