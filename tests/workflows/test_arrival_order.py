@@ -364,6 +364,40 @@ def test_loop_waits_for_a_task_that_is_behind_a_running_step(queue, clock, monke
     assert run.result() == "abc"
 
 
+def test_retry_does_not_wait_for_an_arrival_whose_error_was_withdrawn(queue, clock, monkeypatch):
+    monkeypatch.setattr(branches, "STALL_SECS", 3600)
+    calls = Calls(a=[LookupError()])
+
+    async def flow_function(flow):
+        has_arrived, has_stored = asyncio.Event(), asyncio.Event()
+
+        async def first():
+            try:
+                await flow.step("fetch", calls, "a")
+            finally:
+                has_stored.set()
+            await has_arrived.wait()
+            return "a"
+
+        async def second():
+            await flow.step("prepare", str)
+            await has_stored.wait()
+            await iterations(10)
+            return await flow.step("fetch", calls, "b")
+
+        tasks = [asyncio.create_task(first()), asyncio.create_task(second())]
+        arrived = ""
+        for arrival in asyncio.as_completed(tasks):
+            await asyncio.wait(tasks[1:])
+            arrived += await arrival
+            has_arrived.set()
+        return arrived
+
+    (run := Run(queue, flow_function)).run()
+    finish(run, clock)
+    assert (run.result(), calls) == ("ba", ["a", "b", "a"])
+
+
 def test_each_arrival_is_stored_once(queue, clock):
     finish(run := Run(queue, saving_as_completed(Calls())), clock)
     assert [each for step in run.steps for each in step.arrivals] == [(0, 0, 1), (0, 1, 3), (0, 2, 5)]

@@ -11,6 +11,7 @@ import asyncio
 from collections import deque
 from itertools import count
 
+from telha_queue.workflows.history import WITHDRAWN
 from telha_queue.workflows.overlap.replay import OverlappingReplay
 from telha_queue.workflows.overlap.tasks import DoneCallback, ObservedTask
 
@@ -73,7 +74,7 @@ class _Loop:
                 self._arrive(last_step)
             elif expected in self._held:
                 self._arrive(expected)
-            elif self._running_tasks and not self._has_stalled:
+            elif expected != WITHDRAWN and self._running_tasks and not self._has_stalled:
                 self._timer = self._event_loop.call_later(self._stall_secs, self._on_timer, self._activity())
                 return
             self._position += 1

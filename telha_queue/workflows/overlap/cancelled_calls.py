@@ -50,9 +50,10 @@ class CancelledCalls:
         return turns.caller() is self._own_task or call.turn in self._failed_turns
 
     async def withhold_value(self) -> None:
-        """Let the error cancel a call whose step was stored nevertheless.
+        """Wait for the group to cancel again a call whose step was stored nevertheless.
 
-        If the call holds a lock that the failing task needs, it must go on before the replay's other waits give up.
+        The wait is half of `stall_secs`, because the call may hold a lock that the failing task needs, and must release
+        it before the replay's other waits time out.
         """
         await sleep(self._stall_secs / 2)
 

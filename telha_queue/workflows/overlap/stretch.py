@@ -43,7 +43,7 @@ class Stretch:
         """The groups in which a task or the block has raised."""
         self.has_cancellation = False
         self.cancelled_calls: list[FlowCall] = []
-        """Those that an error has cancelled in this run. Some have stored their steps nevertheless."""
+        """The calls that an error has cancelled in this run, including those whose steps were stored."""
 
 
 class FirstRound:
