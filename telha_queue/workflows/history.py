@@ -19,8 +19,6 @@ PAGE_STEPS = 100
 MAX_CACHE_BYTES = 32 * 2**20
 """Of all suspended workflows in a process."""
 MAX_WORKFLOW_BYTES = MAX_CACHE_BYTES // 4
-WITHDRAWN = -1
-"""In `History.arrivals`, replaces the number of a failed step that has been deleted again."""
 _STEP_BYTES = 500
 """The memory of a decoded step, beyond the size of its row."""
 _STRING_BYTES = 100
@@ -94,9 +92,9 @@ class History:
         """The function's step that failed in the last run, once all steps have been read."""
         self.arrivals: dict[tuple[int, int], int] = {}
         """Maps a loop and a position to the last step of that task, for the steps that have been read."""
-        self._numbers: set[int] = set()
-        """Those of the steps that have been read, except for the cached ones."""
-        self._last_cached_number = 0
+        self._read_numbers: set[int] = set()
+        """The numbers of the steps that have been read, except for the cached ones."""
+        self._last_cached_number = self._highest_read_number = 0
         self._rows = rows
         self._unread: Iterator[Step] = iter(())
         self._prefix = _Prefix()
@@ -152,7 +150,8 @@ class History:
         for _, row in rows:
             step = decode_step(row)
             self._add_arrivals(step.arrivals)
-            self._numbers.add(step.number)
+            self._read_numbers.add(step.number)
+            self._highest_read_number = max(self._highest_read_number, step.number)
             if step.ended_at is None:
                 self.has_open_row = True
                 if step.type != "step":  # nothing of a failed step is stored, so a corrected deploy may replace it
@@ -165,8 +164,11 @@ class History:
 
     def _add_arrivals(self, arrivals: Iterable[Arrival]) -> None:
         for loop, position, last_step in arrivals:
-            is_stored = last_step <= self._last_cached_number or last_step in self._numbers
-            self.arrivals[loop, position] = last_step if is_stored else WITHDRAWN
+            self.arrivals[loop, position] = last_step
+
+    def is_deleted(self, number: int) -> bool:
+        """Whether a number is a gap among the steps read so far. A failed step is deleted so that a retry runs it."""
+        return self._last_cached_number < number < self._highest_read_number and number not in self._read_numbers
 
     def remember(self, step: Step, row_bytes: int) -> None:
         """Add the next stored step to those that will be cached, if they all fit."""

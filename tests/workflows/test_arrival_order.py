@@ -9,10 +9,18 @@ from random import Random
 import pytest
 
 from telha_queue import JobState
+from telha_queue.workflows import history
 from telha_queue.workflows.overlap import branches
 from tests.seed import SEED
 from tests.selection import scaled
 from tests.workflows.harness import Calls, Run, workflow_task
+
+
+@pytest.fixture(params=["cached", "uncached"])
+def any_history(request, monkeypatch):
+    """A workflow may resume in another process, which must read all its steps."""
+    if request.param == "uncached":
+        monkeypatch.setattr(history, "MAX_CACHE_BYTES", 0)
 
 
 async def iterations(number):
@@ -113,6 +121,7 @@ class Arrivals:
             await flow.sleep("pause", 1)
 
 
+@pytest.mark.usefixtures("any_history")
 def test_loop_over_as_completed_runs_each_step_once_and_gets_its_own_values(queue, clock):
     for number in range(scaled(60)):
         program = Arrivals(Random(f"{SEED} {number}"))
@@ -396,6 +405,31 @@ def test_retry_does_not_wait_for_an_arrival_whose_error_was_withdrawn(queue, clo
     (run := Run(queue, flow_function)).run()
     finish(run, clock)
     assert (run.result(), calls) == ("ba", ["a", "b", "a"])
+
+
+@pytest.mark.usefixtures("any_history")
+@pytest.mark.parametrize(("limit", "first_step"), [(1, "fails"), (2, "sleeps")])
+def test_arrival_may_name_its_own_row_or_a_later_one(queue, clock, limit, first_step):
+    orders = []
+
+    async def flow_function(flow):
+        semaphore = asyncio.Semaphore(limit)
+
+        async def branch(item):
+            async with semaphore:
+                with suppress(ValueError):
+                    if item == "a":
+                        await (flow.step("parse", int, item) if first_step == "fails" else flow.sleep("embargo", 1))
+                    await flow.step("fetch", str, item)
+            return item
+
+        tasks = [asyncio.create_task(branch(item)) for item in "abc"]
+        orders.append([await arrival for arrival in asyncio.as_completed(tasks)])
+        await flow.sleep("pause", 1)
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    first, replayed = orders
+    assert first == replayed
 
 
 def test_each_arrival_is_stored_once(queue, clock):

@@ -11,7 +11,6 @@ import asyncio
 from collections import deque
 from itertools import count
 
-from telha_queue.workflows.history import WITHDRAWN
 from telha_queue.workflows.overlap.replay import OverlappingReplay
 from telha_queue.workflows.overlap.tasks import DoneCallback, ObservedTask
 
@@ -67,17 +66,20 @@ class _Loop:
             self._timer.cancel()
             self._timer = None
         while self._held:
-            expected = self._replay.stored_arrivals.get((self._number, self._position))
+            expected = self._replay.history.arrivals.get((self._number, self._position))
             if expected is None:
                 last_step = next(iter(self._held))
                 self._replay.new_arrivals.append((self._number, self._position, last_step))
                 self._arrive(last_step)
             elif expected in self._held:
                 self._arrive(expected)
-            elif expected != WITHDRAWN and self._running_tasks and not self._has_stalled:
+            elif self._may_yet_arrive(expected):
                 self._timer = self._event_loop.call_later(self._stall_secs, self._on_timer, self._activity())
                 return
             self._position += 1
+
+    def _may_yet_arrive(self, last_step: int) -> bool:
+        return self._running_tasks > 0 and not self._has_stalled and not self._replay.history.is_deleted(last_step)
 
     def _arrive(self, last_step: int) -> None:
         tasks = self._held[last_step]

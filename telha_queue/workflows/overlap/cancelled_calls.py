@@ -50,7 +50,7 @@ class CancelledCalls:
         return turns.caller() is self._own_task or call.turn in self._failed_turns
 
     async def withhold_value(self) -> None:
-        """Wait for the group to cancel again a call whose step was stored nevertheless.
+        """Wait for the group to cancel the current call, as it did in the run that stored its step.
 
         The wait is half of `stall_secs`, because the call may hold a lock that the failing task needs, and must release
         it before the replay's other waits time out.
