@@ -432,6 +432,27 @@ def test_arrival_may_name_its_own_row_or_a_later_one(queue, clock, limit, first_
     assert first == replayed
 
 
+@pytest.mark.usefixtures("any_history")
+def test_step_that_failed_alone_leaves_no_arrival(queue, clock):
+    calls = Calls(a=[LookupError()])
+
+    async def flow_function(flow):
+        lock = asyncio.Lock()
+
+        async def branch(item):
+            async with lock:
+                await flow.step("fetch", calls, item)
+                return await flow.step("parse", str, item)
+
+        for arrival in asyncio.as_completed([asyncio.create_task(branch(item)) for item in "abcde"]):
+            await flow.step("save", calls, f"save {await arrival}")
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function), clock)
+    assert record.state is JobState.COMPLETED, record.last_error
+    assert sorted(calls) == ["a", *"abcde", *(f"save {item}" for item in "abcde")]
+
+
 def test_each_arrival_is_stored_once(queue, clock):
     finish(run := Run(queue, saving_as_completed(Calls())), clock)
     assert [each for step in run.steps for each in step.arrivals] == [(0, 0, 1), (0, 1, 3), (0, 2, 5)]
