@@ -453,6 +453,29 @@ def test_step_that_failed_alone_leaves_no_arrival(queue, clock):
     assert sorted(calls) == ["a", *"abcde", *(f"save {item}" for item in "abcde")]
 
 
+def test_handled_error_does_not_wait_for_the_step_that_follows_its_withdrawn_sibling(queue, clock, monkeypatch):
+    monkeypatch.setattr(branches, "STALL_SECS", 3600)
+    calls = Calls(a=[LookupError()], b=[LookupError()])
+
+    async def flow_function(flow):
+        async def with_fallback():
+            try:
+                await flow.step("fetch", calls, "a")
+            except LookupError:
+                await flow.step("fetch", calls, "fallback")
+
+        async def later():
+            if "b" in calls:
+                await fallback
+            await flow.step("fetch", calls, "b")
+
+        await asyncio.gather(fallback := asyncio.create_task(with_fallback()), later())
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, sorted(calls)) == (JobState.COMPLETED, ["a", "b", "b", "fallback"])
+
+
 def test_each_arrival_is_stored_once(queue, clock):
     finish(run := Run(queue, saving_as_completed(Calls())), clock)
     assert [each for step in run.steps for each in step.arrivals] == [(0, 0, 1), (0, 1, 3), (0, 2, 5)]
