@@ -9,11 +9,12 @@ from random import Random
 import pytest
 
 from telha_queue import JobState
-from telha_queue.workflows import history
+from telha_queue.worker import Permanent
+from telha_queue.workflows import history, retry_from
 from telha_queue.workflows.overlap import branches
 from tests.seed import SEED
 from tests.selection import scaled
-from tests.workflows.harness import Calls, Run, workflow_task
+from tests.workflows.harness import ACME, Calls, Run, workflow_task
 
 
 @pytest.fixture(params=["cached", "uncached"])
@@ -474,6 +475,23 @@ def test_handled_error_does_not_wait_for_the_step_that_follows_its_withdrawn_sib
 
     record = finish(Run(queue, flow_function), clock)
     assert (record.state, sorted(calls)) == (JobState.COMPLETED, ["a", "b", "b", "fallback"])
+
+
+def test_declaration_survives_the_gap_of_a_discarded_sibling(queue, clock):
+    calls, names = Calls(a=[LookupError()], b=[LookupError()], save=[Permanent()]), [*"ab"]
+
+    async def flow_function(flow):
+        await asyncio.gather(*(flow.step(name, calls, name) for name in names), return_exceptions=True)
+        if "b" not in names and flow.added("auditing"):
+            await flow.step("audit", calls, "audit")
+        await flow.step("save", calls, "save")
+        await flow.sleep("pause", 1)
+
+    (run := Run(queue, flow_function)).run()
+    names.remove("b")
+    retry_from(queue, ACME, run.job_id, "b")
+    assert finish(run, clock).state is JobState.COMPLETED
+    assert calls[-2:] == ["audit", "save"]
 
 
 def test_each_arrival_is_stored_once(queue, clock):

@@ -41,6 +41,8 @@ class Stretch:
         """Whether a branch has ended with an exception, or one of `failed_groups` has cancelled a call."""
         self.failed_groups: set[asyncio.TaskGroup] = set()
         """The groups in which a task or the block has raised."""
+        self.last_sibling = 0
+        """A stored error waits for the steps up to this number, so no new step of the stretch may reuse one."""
         self.has_cancellation = False
         self.cancelled_calls: list[FlowCall] = []
         """The calls that an error has cancelled in this run, including those whose steps were stored."""
