@@ -92,9 +92,10 @@ class History:
         """The function's step that failed in the last run, once all steps have been read."""
         self.arrivals: dict[tuple[int, int], int] = {}
         """Maps a loop and a position to the last step of that task, for the steps that have been read."""
-        self._read_numbers: set[int] = set()
-        """The numbers of the steps that have been read, except for the cached ones."""
-        self._last_cached_number = self._highest_read_number = 0
+        self._gaps: list[range] = []
+        """The numbers that are missing between the steps that have been read."""
+        self._open_number = 0
+        """The open row is read last, so its number can lie in a gap."""
         self._rows = rows
         self._unread: Iterator[Step] = iter(())
         self._prefix = _Prefix()
@@ -105,15 +106,15 @@ class History:
 
         The cached steps are valid if the last of them is unchanged, since it names its lease.
         """
-        rows = self._scan(after=0)
+        rows, last_number = self._scan(after=0), 0
         if (prefix := cache.take(self._rows.steps)) is not None:
             from_last = self._scan(after=prefix.steps[-1].number - 1)
             if (first := next(from_last, None)) is not None and decode_step(first[1]) == prefix.steps[-1]:
                 self._prefix, rows = prefix, from_last
                 self.ahead.extend(prefix.steps)
-                self._last_cached_number = prefix.steps[-1].number
+                last_number = prefix.steps[-1].number
                 self._add_arrivals(each for step in prefix.steps if step.arrivals for each in step.arrivals)
-        self._unread = self._read(rows)
+        self._unread = self._read(rows, last_number)
         uncached = next(self._unread, None)
         if uncached is not None:
             self.ahead.append(uncached)
@@ -146,14 +147,16 @@ class History:
         """It reads nothing until it is iterated."""
         return self._rows.scan(self._rows.steps, PAGE_STEPS, self._rows.step(after))
 
-    def _read(self, rows: Iterator[tuple[bytes, bytes]]) -> Iterator[Step]:
+    def _read(self, rows: Iterator[tuple[bytes, bytes]], last_number: int) -> Iterator[Step]:
         for _, row in rows:
             step = decode_step(row)
-            self._add_arrivals(step.arrivals)
-            self._read_numbers.add(step.number)
-            self._highest_read_number = max(self._highest_read_number, step.number)
+            if step.arrivals:
+                self._add_arrivals(step.arrivals)
+            if step.number > last_number + 1:
+                self._gaps.append(range(last_number + 1, step.number))
+            last_number = step.number
             if step.ended_at is None:
-                self.has_open_row = True
+                self.has_open_row, self._open_number = True, step.number
                 if step.type != "step":  # nothing of a failed step is stored, so a corrected deploy may replace it
                     yield step._replace(error=None)
                 else:
@@ -168,7 +171,7 @@ class History:
 
     def is_deleted(self, number: int) -> bool:
         """Whether a number is a gap among the steps read so far. A failed step is deleted so that a retry runs it."""
-        return self._last_cached_number < number < self._highest_read_number and number not in self._read_numbers
+        return number != self._open_number and any(number in gap for gap in self._gaps)
 
     def remember(self, step: Step, row_bytes: int) -> None:
         """Add the next stored step to those that will be cached, if they all fit."""

@@ -5,14 +5,29 @@ from typing import Annotated
 import pytest
 from pydantic import AfterValidator, StringConstraints
 
+from telha_queue.data import STEPS_FAMILY
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.worker import Permanent
-from telha_queue.workflows import history, retry_from
+from telha_queue.workflows import Step, history, retry_from
+from telha_queue.workflows.steps import encode_step
 from tests.workflows.harness import ACME, Calls, Run, crash
 
 
 def resume(run, clock):
     clock.advance(3600)
     return run.run()
+
+
+def test_gap_counts_as_deleted_unless_the_waiting_step_has_its_number(queue):
+    rows = Rows(queue, ACME, Run(queue, lambda flow: None).job_id)
+    with queue.transaction() as tx:
+        for number in 1, 4:
+            tx.put(STEPS_FAMILY, rows.step(number), encode_step(Step(number, "step", "fetch", 1, ended_at=2)))
+        tx.put(STEPS_FAMILY, rows.open_step, encode_step(Step(2, "wait", "approval", 1)))
+    stored = history.History(rows)
+    stored.load()
+    stored.read_all()
+    assert [number for number in range(6) if stored.is_deleted(number)] == [3]
 
 
 def test_cached_steps_are_not_read_again_and_share_no_object(queue, clock, monkeypatch):
