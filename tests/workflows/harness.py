@@ -1,5 +1,6 @@
 """Runs workflow functions on any queue, in the calling thread."""
 
+import asyncio
 import inspect
 import json
 
@@ -33,6 +34,11 @@ def crash(queue, kind, note=DEATH):
     lease = queue.lease_next(ACME, kinds=kind, worker_id="w")
     queue.stats(lease, note)
     queue.reclaim(lease)
+
+
+async def pass_turns(count):
+    for _ in range(count):
+        await asyncio.sleep(0)  # sleep: takes no time
 
 
 class Run:

@@ -14,7 +14,7 @@ from telha_queue.workflows import history, retry_from
 from telha_queue.workflows.overlap import branches
 from tests.seed import SEED
 from tests.selection import scaled
-from tests.workflows.harness import ACME, Calls, Run, workflow_task
+from tests.workflows.harness import ACME, Calls, Run, pass_turns, workflow_task
 
 
 @pytest.fixture(params=["cached", "uncached"])
@@ -22,11 +22,6 @@ def any_history(request, monkeypatch):
     """A workflow may resume in another process, which must read all its steps."""
     if request.param == "uncached":
         monkeypatch.setattr(history, "MAX_CACHE_BYTES", 0)
-
-
-async def iterations(number):
-    for _ in range(number):
-        await asyncio.sleep(0)  # sleep: the number of iterations decides which task ends first
 
 
 async def value_of(task):
@@ -59,7 +54,7 @@ class Arrivals:
             self.expected.append(("prepare", "all"))
 
     async def work(self, name, item):
-        await iterations(self.random.choice([0, 10, 100]))
+        await pass_turns(self.random.choice([0, 10, 100]))
         if (name, item) == ("fetch", self.missing):
             raise LookupError
         if (name, item) in self.failing:
@@ -79,7 +74,7 @@ class Arrivals:
             steps = self.steps(flow, self.branches[item], item)
             await (asyncio.create_task(steps) if self.form == "nested tasks" else steps)
         await shared
-        await iterations(self.delays[item])
+        await pass_turns(self.delays[item])
         return item
 
     async def start(self, flow):
@@ -263,7 +258,7 @@ async def reversed_arrivals(flow, items, seen):
     async def branch(index):
         await flow.step("fetch", str, items[index])
         await barrier.wait()
-        await iterations(5 * (len(items) - index if is_first_time else index))
+        await pass_turns(5 * (len(items) - index if is_first_time else index))
         return items[index]
 
     tasks = [asyncio.create_task(branch(index)) for index in range(len(items))]
@@ -392,7 +387,7 @@ def test_retry_does_not_wait_for_an_arrival_whose_error_was_withdrawn(queue, clo
         async def second():
             await flow.step("prepare", str)
             await has_stored.wait()
-            await iterations(10)
+            await pass_turns(10)
             return await flow.step("fetch", calls, "b")
 
         tasks = [asyncio.create_task(first()), asyncio.create_task(second())]
@@ -501,7 +496,7 @@ def test_each_arrival_is_stored_once(queue, clock):
 
 def test_order_does_not_make_a_value_too_large(queue):
     async def flow_function(flow):
-        for arrival in asyncio.as_completed([iterations(0) for _ in range(200)]):
+        for arrival in asyncio.as_completed([pass_turns(0) for _ in range(200)]):
             await arrival
         return len(await flow.step("large", lambda: "x" * (queue.config.max_payload_bytes - 500)))
 

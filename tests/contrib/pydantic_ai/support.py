@@ -1,6 +1,5 @@
 """Scripted agents, and the workflows that run them."""
 
-import asyncio
 import itertools
 
 from pydantic_ai import Agent, ModelResponse, TextPart, ToolCallPart
@@ -47,11 +46,6 @@ class Counted:
             return f"{name}{self.calls}"
 
         tool.__name__, self.tool = name, tool
-
-
-async def pass_turns(count):
-    for _ in range(count):
-        await asyncio.sleep(0)  # sleep: takes no time
 
 
 def answering(agent, prompt="go", **options):

@@ -28,11 +28,11 @@ from telha_queue import App, AsyncFlow, JobState
 from telha_queue.contrib.pydantic_ai import TelhaDurability
 from telha_queue.errors import JobFailed
 from telha_queue.worker import ErrorRules, Permanent, Retry, Throttled
-from tests.contrib.pydantic_ai.support import Counted, Script, answering, pass_turns
+from tests.contrib.pydantic_ai.support import Counted, Script, answering
 from tests.torture.agents.chat import final_items
 from tests.torture.agents.model_server import ModelServer
 from tests.torture.agents.worker import emit_text
-from tests.workflows.harness import Run
+from tests.workflows.harness import Run, pass_turns
 
 
 def http_error(status_code, category=None, **options):

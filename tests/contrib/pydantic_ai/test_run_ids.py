@@ -10,8 +10,8 @@ from pydantic_ai import ModelMessagesTypeAdapter
 from telha_queue import App, AsyncFlow
 from telha_queue.errors import JobFailed
 from telha_queue.worker import Permanent
-from tests.contrib.pydantic_ai.support import Script, pass_turns
-from tests.workflows.harness import Calls, Run
+from tests.contrib.pydantic_ai.support import Script
+from tests.workflows.harness import Calls, Run, pass_turns
 
 
 def ids_by_prompt(queue, function):

@@ -15,8 +15,8 @@ from telha_queue.contrib.pydantic_ai import TelhaDurability
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Permanent, Retry
 from telha_queue.workflows import current_flow
-from tests.contrib.pydantic_ai.support import Counted, Script, answering, pass_turns
-from tests.workflows.harness import Run
+from tests.contrib.pydantic_ai.support import Counted, Script, answering
+from tests.workflows.harness import Run, pass_turns
 
 
 @pytest.fixture
