@@ -6,14 +6,14 @@ import sys
 import threading
 from bisect import bisect_left
 from collections import OrderedDict, deque
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from itertools import islice
 
 from telha_queue._internal.platform import after_fork
 from telha_queue.model.workflow_rows import Rows
 from telha_queue.render.workflows import MAX_STEP
-from telha_queue.workflows.steps import Arrival, Step, decode_step, read_open_step
+from telha_queue.workflows.steps import Step, decode_step, read_open_step
 
 PAGE_STEPS = 100
 MAX_CACHE_BYTES = 32 * 2**20
@@ -92,6 +92,8 @@ class History:
         """The function's step that failed in the last run, once all steps have been read."""
         self.arrivals: dict[tuple[int, int], int] = {}
         """Maps a loop and a position to the last step of that task, for the steps that have been read."""
+        self.task_hashes: dict[str, int] = {}
+        """By `ObservedTask.key`, for the steps that have been read and the waits of this run."""
         self._gaps: list[range] = []
         """The numbers that are missing between the steps that have been read."""
         self._open_number = 0
@@ -113,12 +115,14 @@ class History:
                 self._prefix, rows = prefix, from_last
                 self.ahead.extend(prefix.steps)
                 last_number = prefix.steps[-1].number
-                self._add_arrivals(each for step in prefix.steps if step.arrivals for each in step.arrivals)
+                for step in prefix.steps:
+                    if step.arrivals or step.task_hashes:
+                        self._add_orders(step)
         self._unread = self._read(rows, last_number)
         uncached = next(self._unread, None)
         if uncached is not None:
             self.ahead.append(uncached)
-            self._read_past_overlap()
+            self._read_page()  # the workflow may create tasks before its first call, and later steps have their hashes
             if uncached.ended_at is not None:  # more steps may follow
                 return read_open_step(self._rows) or _read_last_stored(self._rows)
         return self.ahead[-1] if self.ahead else None
@@ -127,15 +131,15 @@ class History:
         """Remove and return the next step. May block to read a page."""
         step = self.ahead.popleft()
         if not self.ahead:
-            size_bytes = 0
-            for each in islice(self._unread, PAGE_STEPS):
-                self.ahead.append(each)
-                if (size_bytes := size_bytes + len(each.value)) > MAX_WORKFLOW_BYTES:
-                    break
-            self._read_past_overlap()
+            self._read_page()
         return step
 
-    def _read_past_overlap(self) -> None:
+    def _read_page(self) -> None:
+        size_bytes = 0
+        for each in islice(self._unread, PAGE_STEPS):
+            self.ahead.append(each)
+            if (size_bytes := size_bytes + len(each.value)) > MAX_WORKFLOW_BYTES:
+                break
         while self.ahead and self.ahead[-1].overlaps and (step := next(self._unread, None)) is not None:
             self.ahead.append(step)
 
@@ -150,8 +154,8 @@ class History:
     def _read(self, rows: Iterator[tuple[bytes, bytes]], last_number: int) -> Iterator[Step]:
         for _, row in rows:
             step = decode_step(row)
-            if step.arrivals:
-                self._add_arrivals(step.arrivals)
+            if step.arrivals or step.task_hashes:
+                self._add_orders(step)
             if step.number > last_number + 1:
                 self._gaps.append(range(last_number + 1, step.number))
             last_number = step.number
@@ -165,9 +169,10 @@ class History:
             self.remember(step, len(row))
             yield step
 
-    def _add_arrivals(self, arrivals: Iterable[Arrival]) -> None:
-        for loop, position, last_step in arrivals:
+    def _add_orders(self, step: Step) -> None:
+        for loop, position, last_step in step.arrivals:
             self.arrivals[loop, position] = last_step
+        self.task_hashes.update(step.task_hashes)
 
     def is_deleted(self, number: int) -> bool:
         """Whether a number is a gap among the steps read so far. A failed step is deleted so that a retry runs it."""

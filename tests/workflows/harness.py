@@ -74,6 +74,14 @@ class Run:
         return [*read_steps(self.queue, ACME, self.job_id)]
 
 
+def finish(run, clock, runs=6):
+    for _ in range(runs):
+        if run.run().state is not JobState.PENDING:
+            break
+        clock.advance(3600)
+    return run.record
+
+
 class Calls(list):
     """A step function that records its argument, and raises the errors that are queued for it."""
 

@@ -10,29 +10,23 @@ import pytest
 
 from telha_queue import JobState
 from telha_queue.worker import Permanent
-from telha_queue.workflows import history, retry_from
+from telha_queue.workflows import retry_from
 from telha_queue.workflows.overlap import branches
 from tests.seed import SEED
 from tests.selection import scaled
-from tests.workflows.harness import ACME, Calls, Run, pass_turns, workflow_task
-
-
-@pytest.fixture(params=["cached", "uncached"])
-def any_history(request, monkeypatch):
-    """A workflow may resume in another process, which must read all its steps."""
-    if request.param == "uncached":
-        monkeypatch.setattr(history, "MAX_CACHE_BYTES", 0)
+from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns, workflow_task
+from tests.workflows.item_steps import ItemSteps
 
 
 async def value_of(task):
     return await task
 
 
-class Arrivals:
+class Arrivals(ItemSteps):
     """A random loop over `asyncio.as_completed`, with transient errors, handled errors and suspensions."""
 
     def __init__(self, random):
-        self.random, self.ran, self.wrong_values = random, Counter(), []
+        super().__init__(random)
         self.items = [*"abcde"][: random.randint(2, 5)]
         self.is_collected, self.pauses = random.random() < 0.5, random.random() < 0.3
         self.body = random.choice([["charge"], ["charge", "mail"]])
@@ -52,22 +46,6 @@ class Arrivals:
             self.expected.append(("share", "all"))
         if self.preparation.startswith("step"):
             self.expected.append(("prepare", "all"))
-
-    async def work(self, name, item):
-        await pass_turns(self.random.choice([0, 10, 100]))
-        if (name, item) == ("fetch", self.missing):
-            raise LookupError
-        if (name, item) in self.failing:
-            self.failing.remove((name, item))
-            raise ConnectionError
-        self.ran[name, item] += 1
-        return f"{name} {item}"
-
-    async def steps(self, flow, names, item):
-        for name in names:
-            value = await flow.step(f"{name} {item}" if self.names_items else name, self.work, name, item)
-            if value != f"{name} {item}":
-                self.wrong_values.append((name, item, value))
 
     async def branch(self, flow, semaphore, shared, item):
         async with semaphore:
@@ -169,14 +147,6 @@ async def save(flow, work, item):
 async def save_and_index(flow, work, item):
     saved = await save(flow, work, item)
     await flow.step("index", work, f"index {saved}")
-
-
-def finish(run, clock, runs=6):
-    for _ in range(runs):
-        if run.run().state is not JobState.PENDING:
-            break
-        clock.advance(3600)
-    return run.record
 
 
 @pytest.mark.parametrize("body", [save, save_and_index])

@@ -360,6 +360,8 @@ def test_rejected_retry_changes_nothing(queue):
         b'{"number":"1","type":"step","name":"a","started_at":1}\n',
         b'{"number":1,"type":"step","name":"a","started_at":1,"arrivals":[[0,0]]}\n',
         b'{"number":1,"type":"step","name":"a","started_at":1,"arrivals":[[0,0,[]]]}\n',
+        b'{"number":1,"type":"step","name":"a","started_at":1,"task_hashes":[["step 0"]]}\n',
+        b'{"number":1,"type":"step","name":"a","started_at":1,"task_hashes":[["step 0","1"]]}\n',
     ],
 )
 def test_foreign_row_is_reported(queue, row):

@@ -1,0 +1,53 @@
+"""Gives the set that `asyncio.wait` returns the same order in every run, if all its tasks are done.
+
+That order depends on the hashes of the tasks, and so on their addresses. The hashes are therefore stored with the
+workflow's next step, and a replay gives each task the one that it had.
+
+A wait that leaves tasks pending is not stored. To repeat it, a replay would have to delay the ends of those tasks,
+which a workflow can observe. With new hashes, a retry may at least find the earlier order.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter
+from collections.abc import Coroutine
+from typing import Any
+
+from telha_queue.workflows.overlap.replay import OverlappingReplay
+from telha_queue.workflows.overlap.tasks import ObservedTask, TaskFactory
+
+
+class WaitSets:
+    """The tasks that the workflow's own task creates and waits for in one run."""
+
+    def __init__(self, replay: OverlappingReplay) -> None:
+        self._replay = replay
+        self._names = Counter[str]()
+        self._waited: list[ObservedTask] = []
+
+    def create_task(self, coroutine: Coroutine[Any, Any, Any], factory: TaskFactory) -> asyncio.Task[Any]:
+        """Create a task with its stored hash, if any.
+
+        Tasks are counted by name, because a library may create more or fewer of its own in a replay.
+        """
+        name = getattr(coroutine, "__name__", type(coroutine).__name__)
+        key = f"{name} {self._names[name]}"
+        self._names[name] += 1
+        task = factory(coroutine, self._replay.history.task_hashes.get(key))
+        if isinstance(task, ObservedTask):
+            task.key = key
+        return task
+
+    def on_wait(self, task: ObservedTask) -> None:
+        """Record one of the tasks of a wait that is beginning."""
+        self._waited.append(task)
+
+    def on_wait_ended(self) -> None:
+        """Pass the hashes to the next step. Further calls for the same wait have no effect."""
+        tasks, self._waited = self._waited, []
+        if len(tasks) > 1 and all(task.done() for task in tasks) and not self._replay.is_replaying:
+            stored = self._replay.history.task_hashes
+            new = {task.key: hash(task) for task in tasks if task.key and task.key not in stored}
+            stored.update(new)
+            self._replay.new_hashes += new.items()
