@@ -22,6 +22,7 @@ from tests.compat import (
     stored_export,
     stored_output,
     stored_overlap,
+    stored_waits,
 )
 from tests.compat.stored_postgres import load
 from tests.compat.stored_queue import ACME, CONFIG, STORED
@@ -143,6 +144,14 @@ def test_stored_order_of_a_loop_and_undelivered_value_are_replayed(app):
     handle.signal("end", True)
     run_due(app.queue, app.tasks)
     assert (handle.result(0), saved) == ([2, 1, 0], [])
+
+
+@pytest.mark.parametrize("app", ["format_1_waits"], indirect=True)
+def test_stored_order_of_a_set_is_replayed(app):
+    handle = stored_waits.declare(app).handle(app.queue.list(ACME, kinds="collect")[0].job_id)
+    handle.signal("end", True)
+    run_due(app.queue, app.tasks)
+    assert handle.result(0) == [[item, item] for item in (6, 1, 4, 7, 2, 5, 0, 3)]
 
 
 @pytest.mark.parametrize("app", ["format_1_postponed"], indirect=True)
