@@ -93,7 +93,7 @@ class History:
         self.arrivals: dict[tuple[int, int], int] = {}
         """Maps a loop and a position to the last step of that task, for the steps that have been read."""
         self.task_hashes: dict[str, int] = {}
-        """By `ObservedTask.key`, for the steps that have been read and the waits of this run."""
+        """By `ObservedTask.key`, for all stored steps and for the waits of this run."""
         self._gaps: list[range] = []
         """The numbers that are missing between the steps that have been read."""
         self._open_number = 0
@@ -122,24 +122,32 @@ class History:
         uncached = next(self._unread, None)
         if uncached is not None:
             self.ahead.append(uncached)
-            self._read_page()  # the workflow may create tasks before its first call, and later steps have their hashes
+            self._read_past_overlap()
             if uncached.ended_at is not None:  # more steps may follow
-                return read_open_step(self._rows) or _read_last_stored(self._rows)
+                last = read_open_step(self._rows) or _read_last_stored(self._rows)
+                if last is not None and last.follows_hashes:
+                    self._read_hashes(after=self.ahead[-1].number)
+                return last
         return self.ahead[-1] if self.ahead else None
+
+    def _read_hashes(self, after: int) -> None:
+        """A task needs its hash when it is created, which can be many pages before the step that has stored it."""
+        for _, row in self._scan(after):
+            self.task_hashes.update(decode_step(row).task_hashes)
 
     def pop(self) -> Step:
         """Remove and return the next step. May block to read a page."""
         step = self.ahead.popleft()
         if not self.ahead:
-            self._read_page()
+            size_bytes = 0
+            for each in islice(self._unread, PAGE_STEPS):
+                self.ahead.append(each)
+                if (size_bytes := size_bytes + len(each.value)) > MAX_WORKFLOW_BYTES:
+                    break
+            self._read_past_overlap()
         return step
 
-    def _read_page(self) -> None:
-        size_bytes = 0
-        for each in islice(self._unread, PAGE_STEPS):
-            self.ahead.append(each)
-            if (size_bytes := size_bytes + len(each.value)) > MAX_WORKFLOW_BYTES:
-                break
+    def _read_past_overlap(self) -> None:
         while self.ahead and self.ahead[-1].overlaps and (step := next(self._unread, None)) is not None:
             self.ahead.append(step)
 

@@ -1,4 +1,4 @@
-"""Record the field `task_hashes` of steps: `python -m tests.compat.stored_waits`.
+"""Record the steps' `task_hashes` and `follows_hashes`: `python -m tests.compat.stored_waits`.
 
 Release 0.7.0 wrote `stored/format_1_waits`. Never regenerate it, or change these steps. Its workflow has saved eight
 items in the order of the set that `asyncio.wait` returned, and waits.

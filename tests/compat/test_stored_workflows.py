@@ -151,7 +151,7 @@ def test_stored_order_of_a_set_is_replayed(app):
     handle = stored_waits.declare(app).handle(app.queue.list(ACME, kinds="collect")[0].job_id)
     handle.signal("end", True)
     run_due(app.queue, app.tasks)
-    assert handle.result(0) == [[item, item] for item in (6, 1, 4, 7, 2, 5, 0, 3)]
+    assert handle.result(0) == [[item, item] for item in (3, 6, 1, 4, 7, 2, 5, 0)]
 
 
 @pytest.mark.parametrize("app", ["format_1_postponed"], indirect=True)

@@ -3,14 +3,17 @@
 import asyncio
 from collections import Counter
 from contextlib import suppress
+from functools import partial
 from random import Random
 
 import pytest
 
-from telha_queue import JobState
+from telha_queue import JobState, worker
+from telha_queue.testing import run_due
+from telha_queue.workflows import history, run_workflow_async
 from tests.seed import SEED
 from tests.selection import scaled
-from tests.workflows.harness import Calls, Run, finish, pass_turns, workflow_task
+from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns, workflow_task
 from tests.workflows.item_steps import ItemSteps
 
 
@@ -88,6 +91,27 @@ def test_order_of_a_large_set_is_stored_with_a_step_that_waits(queue, clock):
     assert orders == [orders[0]] * 2
 
 
+@pytest.mark.usefixtures("any_history")
+@pytest.mark.parametrize("has_error", [False, True])
+def test_order_is_found_several_pages_after_the_tasks_are_created(queue, clock, monkeypatch, has_error):
+    monkeypatch.setattr(history, "PAGE_STEPS", 3)
+    orders, calls = [], Calls(check=[ConnectionError()])
+
+    async def flow_function(flow):
+        lock = asyncio.Lock()
+
+        async def branch(item):
+            async with lock:
+                return await flow.step("fetch", int, item)
+
+        orders.append(await order_of([asyncio.create_task(branch(item)) for item in range(20)]))
+        await flow.step("report", int)
+        await (flow.step("check", calls, "check") if has_error else flow.sleep("pause", 1))
+
+    finish(Run(queue, flow_function), clock)
+    assert orders == [orders[0]] * 2
+
+
 def test_order_is_found_although_the_next_step_has_failed(queue, clock):
     orders, calls = [], Calls(check=[LookupError()])
 
@@ -125,6 +149,92 @@ def test_wait_of_a_branch_does_not_disturb_the_order(queue, clock):
 
     finish(Run(queue, flow_function), clock)
     assert orders == [orders[0]] * 2
+
+
+def test_pending_wait_of_a_branch_does_not_disturb_the_order(queue, clock):
+    orders = []
+
+    async def flow_function(flow):
+        async def poll():
+            idle = asyncio.create_task(asyncio.Event().wait())
+            await asyncio.wait([idle], timeout=0)
+            return idle
+
+        idle = await asyncio.create_task(poll())
+        orders.append(await order_of(start(flow, range(20))))
+        idle.cancel()
+        await flow.sleep("pause", 1)
+
+    finish(Run(queue, flow_function), clock)
+    assert orders == [orders[0]] * 2
+
+
+def test_wait_before_stored_steps_stores_no_hashes(queue, clock):
+    async def flow_function(flow, wait):
+        await wait(start(flow, range(2)))
+        await flow.step("report", int)
+        await flow.sleep("pause", 1)
+        await flow.step("end", int)
+
+    (run := Run(queue, partial(flow_function, wait=lambda tasks: asyncio.gather(*tasks)))).run()
+    run.function = partial(flow_function, wait=asyncio.wait)
+    assert (finish(run, clock).state, stored_keys(run)) == (JobState.COMPLETED, [])
+
+
+def test_failed_step_that_overlaps_leaves_the_hashes_to_the_next(queue, clock):
+    calls = Calls(a=[LookupError()], b=[LookupError()])
+
+    async def flow_function(flow):
+        await asyncio.wait(start(flow, range(2)))
+        await asyncio.gather(*(flow.step("check", calls, item) for item in "ab"), return_exceptions=True)
+        await flow.step("report", int)
+
+    finish(run := Run(queue, flow_function), clock)
+    assert [step.task_hashes for step in run.steps if step.name == "check"] == [(), ()]
+    assert stored_keys(run) == ["step 0", "step 1"]
+
+
+def test_withdrawn_error_takes_no_hashes_into_the_retry(queue, clock):
+    calls = Calls(check=[LookupError()])
+
+    async def flow_function(flow):
+        lock = asyncio.Lock()
+
+        async def branch(name):
+            async with lock:
+                await flow.step(name, calls, name)
+
+        await asyncio.wait([asyncio.create_task(pass_turns(0)) for _ in range(2)])
+        tasks = [asyncio.create_task(branch(name)) for name in ("check", "audit")]
+        await asyncio.gather(*tasks)
+
+    run = Run(queue, flow_function)
+    assert (run.run().state, stored_keys(run)) == (JobState.PENDING, [])
+    assert (finish(run, clock).state, stored_keys(run)) == (JobState.COMPLETED, ["pass_turns 0", "pass_turns 1"])
+
+
+def test_factory_of_the_application_still_creates_the_tasks(queue, clock):
+    class OwnTask(asyncio.Task):
+        pass
+
+    types = []
+
+    async def flow_function(flow):
+        tasks = start(flow, range(2))
+        types.append({type(task) for task in tasks})
+        await asyncio.wait(tasks)
+        await flow.sleep("pause", 1)
+
+    async def handler(job):
+        if types:  # the first run has stored hashes
+            loop = asyncio.get_running_loop()
+            loop.set_task_factory(lambda loop, coroutine, **options: OwnTask(coroutine, loop=loop, **options))
+        return await run_workflow_async(job, flow_function, {})
+
+    (run := Run(queue, flow_function)).run()
+    clock.advance(3600)
+    run_due(queue, [worker.task("flow", codec=worker.JSON)(handler)], scope=ACME)
+    assert (run.record.state, stored_keys(run), types[1]) == (JobState.COMPLETED, ["step 0", "step 1"], {OwnTask})
 
 
 def test_each_hash_is_stored_once(queue, clock):

@@ -15,7 +15,7 @@ from itertools import chain, filterfalse
 from typing import Any
 
 from telha_queue.workflows.overlap.calls import branch_turns
-from telha_queue.workflows.overlap.tasks import ObservedTask, exception_of, is_wait
+from telha_queue.workflows.overlap.tasks import ObservedTask, exception_of, is_wait_callback
 
 Route = tuple[asyncio.Future[Any], ...]
 _MODULES_WITH_CLOSURES = ("asyncio.tasks", "anyio._backends._asyncio")
@@ -30,7 +30,8 @@ def with_awaiters(future: asyncio.Future[Any], creators: Container[object]) -> l
 
     def awaiters(awaited: asyncio.Future[Any]) -> Iterator[asyncio.Future[Any]]:
         for callback in _callbacks_of(awaited):
-            is_sibling = is_wait(callback) and not any(route[-1] in creators for route in routes_from(callback))
+            is_wait = is_wait_callback(callback)
+            is_sibling = is_wait and not any(route[-1] in creators for route in routes_from(callback))
             if not (is_sibling and isinstance(awaited, ObservedTask)):
                 yield from _futures_of(callback)
 
@@ -59,7 +60,7 @@ def routes_from(callback: object) -> Iterator[Route]:
         if last in seen:
             continue
         seen.add(last)
-        callbacks = () if isinstance(last, asyncio.Task) else filterfalse(is_wait, _callbacks_of(last))
+        callbacks = () if isinstance(last, asyncio.Task) else filterfalse(is_wait_callback, _callbacks_of(last))
         following = [each for each in chain(*map(_futures_of, callbacks)) if not each.done() and each not in route]
         pending += [(*route, each) for each in following]
         if not following:

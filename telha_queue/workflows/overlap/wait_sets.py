@@ -4,7 +4,7 @@ That order depends on the hashes of the tasks, and so on their addresses. The ha
 workflow's next step, and a replay gives each task the one that it had.
 
 A wait that leaves tasks pending is not stored. To repeat it, a replay would have to delay the ends of those tasks,
-which a workflow can observe. With new hashes, a retry may at least find the earlier order.
+which a workflow can observe.
 """
 
 from __future__ import annotations
@@ -23,8 +23,8 @@ class WaitSets:
 
     def __init__(self, replay: OverlappingReplay) -> None:
         self._replay = replay
-        self._names = Counter[str]()
-        self._waited: list[ObservedTask] = []
+        self._counts_by_name = Counter[str]()
+        self._current_wait: list[ObservedTask] = []
 
     def create_task(self, coroutine: Coroutine[Any, Any, Any], factory: TaskFactory) -> asyncio.Task[Any]:
         """Create a task with its stored hash, if any.
@@ -32,8 +32,8 @@ class WaitSets:
         Tasks are counted by name, because a library may create more or fewer of its own in a replay.
         """
         name = getattr(coroutine, "__name__", type(coroutine).__name__)
-        key = f"{name} {self._names[name]}"
-        self._names[name] += 1
+        key = f"{name} {self._counts_by_name[name]}"
+        self._counts_by_name[name] += 1
         task = factory(coroutine, self._replay.history.task_hashes.get(key))
         if isinstance(task, ObservedTask):
             task.key = key
@@ -41,12 +41,14 @@ class WaitSets:
 
     def on_wait(self, task: ObservedTask) -> None:
         """Record one of the tasks of a wait that is beginning."""
-        self._waited.append(task)
+        self._current_wait.append(task)
 
     def on_wait_ended(self) -> None:
         """Pass the hashes to the next step. Further calls for the same wait have no effect."""
-        tasks, self._waited = self._waited, []
-        if len(tasks) > 1 and all(task.done() for task in tasks) and not self._replay.is_replaying:
+        tasks, self._current_wait = self._current_wait, []
+        if self._replay.is_replaying:  # the stored steps may have another order, which only new hashes could find
+            return
+        if len(tasks) > 1 and all(task.done() for task in tasks):
             stored = self._replay.history.task_hashes
             new = {task.key: hash(task) for task in tasks if task.key and task.key not in stored}
             stored.update(new)
