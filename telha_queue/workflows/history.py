@@ -106,7 +106,8 @@ class History:
     def load(self) -> Step | None:
         """Read the first page, and return the step that was written last, if any.
 
-        The cached steps are valid if the last of them is unchanged, since it names its lease.
+        The cached steps are valid if the last of them is unchanged, since it names its lease. If the last step has
+        `follows_hashes`, this also scans all unread steps for their hashes.
         """
         rows, last_number = self._scan(after=0), 0
         if (prefix := cache.take(self._rows.steps)) is not None:
@@ -131,7 +132,7 @@ class History:
         return self.ahead[-1] if self.ahead else None
 
     def _read_hashes(self, after: int) -> None:
-        """A task needs its hash when it is created, which can be many pages before the step that has stored it."""
+        """Collect the unread steps' hashes. A task can be created many pages before the step that has its hash."""
         for _, row in self._scan(after):
             self.task_hashes.update(decode_step(row).task_hashes)
 

@@ -248,6 +248,21 @@ def test_order_is_stored_with_a_step_that_waits(queue, clock):
     assert run.result() == [*"EDCBA"]
 
 
+def test_order_outlasts_the_removal_of_the_waiting_step_that_has_stored_it(queue, clock):
+    orders, seen = [], set()
+
+    async def flow_function(flow):
+        orders.append(await reversed_arrivals(flow, "abcde", seen))
+        if len(orders) == 1:
+            await flow.sleep("approved", 1)
+        else:
+            flow.removed("approved")
+        await flow.sleep("pause", 1)
+
+    finish(Run(queue, flow_function), clock)
+    assert orders == ["edcba"] * 3
+
+
 def test_each_loop_and_each_round_has_its_own_order(queue, clock):
     orders, seen = [], set()
 

@@ -125,6 +125,22 @@ def test_order_is_found_although_the_next_step_has_failed(queue, clock):
     assert orders == [orders[0]] * 2
 
 
+@pytest.mark.usefixtures("any_history")
+def test_order_outlasts_the_removal_of_the_waiting_step_that_has_stored_it(queue, clock):
+    orders = []
+
+    async def flow_function(flow):
+        orders.append(await order_of(start(flow, range(20))))
+        if len(orders) == 1:
+            await flow.sleep("approved", 1)
+        else:
+            flow.removed("approved")
+        await flow.sleep("pause", 1)
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (orders, len(stored_keys(run))) == ([orders[0]] * 3, 20)
+
+
 def test_tasks_of_another_function_do_not_disturb_the_order(queue, clock):
     orders = []
 

@@ -46,7 +46,8 @@ class WaitSets:
     def on_wait_ended(self) -> None:
         """Pass the hashes to the next step. Further calls for the same wait have no effect."""
         tasks, self._current_wait = self._current_wait, []
-        if self._replay.is_replaying:  # the stored steps may have another order, which only new hashes could find
+        # The steps ahead may have run in another order. Storing this one would make every retry repeat the mismatch.
+        if self._replay.is_replaying:
             return
         if len(tasks) > 1 and all(task.done() for task in tasks):
             stored = self._replay.history.task_hashes
