@@ -277,14 +277,26 @@ def test_restart_stores_no_hashes(queue, clock):
     assert (run.record.state, stored_keys(run)) == (JobState.COMPLETED, [])
 
 
-def test_wait_that_leaves_a_task_pending_stores_no_hashes(queue, clock):
+@pytest.mark.parametrize("added", [[], [2, 3]])
+def test_tasks_of_a_wait_that_leaves_one_pending_store_no_hashes(queue, clock, added):
     async def flow_function(flow):
         has_won = asyncio.Event()
-        pending = [*start(flow, [1]), asyncio.create_task(flow.step("slow", has_won.wait))]
-        while pending:
-            _, pending = await asyncio.wait(pending, return_when=asyncio.FIRST_COMPLETED)
-            has_won.set()
+        slow = [asyncio.create_task(flow.step(name, has_won.wait)) for name in ("slow", "slower")]
+        _, pending = await asyncio.wait([*start(flow, [1]), *slow], return_when=asyncio.FIRST_COMPLETED)
+        has_won.set()
+        await asyncio.wait([*pending, *start(flow, added)])
         await flow.step("report", int)
 
     finish(run := Run(queue, flow_function), clock)
     assert (run.record.state, stored_keys(run)) == (JobState.COMPLETED, [])
+
+
+def test_hashes_that_do_not_fit_cost_the_row_no_other_field(queue):
+    async def flow_function(flow):
+        await asyncio.wait([asyncio.create_task(pass_turns(0)) for _ in range(200)])
+        await flow.step("large", "x".__mul__, queue.config.max_payload_bytes - 1000)
+
+    (run := Run(queue, flow_function)).result()
+    [step] = run.steps
+    assert (step.task_hashes, step.lease) == ((), 1)
+    assert step.input

@@ -4,7 +4,8 @@ That order depends on the hashes of the tasks, and so on their addresses. The ha
 workflow's next step, and a replay gives each task the one that it had.
 
 A wait that leaves tasks pending is not stored. To repeat it, a replay would have to delay the ends of those tasks,
-which a workflow can observe.
+which a workflow can observe. Nor is a later wait for any of its tasks. A replay returns them in other sets, so their
+hashes could force the same wrong order on every retry.
 """
 
 from __future__ import annotations
@@ -46,11 +47,14 @@ class WaitSets:
     def on_wait_ended(self) -> None:
         """Pass the hashes to the next step. Further calls for the same wait have no effect."""
         tasks, self._current_wait = self._current_wait, []
+        if not all(task.done() for task in tasks):
+            for task in tasks:
+                task.key = ""
         # The steps ahead may have run in another order. Storing this one would make every retry repeat the mismatch.
         if self._replay.is_replaying:
             return
-        if len(tasks) > 1 and all(task.done() for task in tasks):
+        if len(tasks) > 1 and all(task.key for task in tasks):
             stored = self._replay.history.task_hashes
-            new = {task.key: hash(task) for task in tasks if task.key and task.key not in stored}
+            new = {task.key: hash(task) for task in tasks if task.key not in stored}
             stored.update(new)
             self._replay.new_hashes += new.items()
