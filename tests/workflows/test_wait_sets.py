@@ -298,5 +298,5 @@ def test_hashes_that_do_not_fit_cost_the_row_no_other_field(queue):
 
     (run := Run(queue, flow_function)).result()
     [step] = run.steps
-    assert (step.task_hashes, step.lease) == ((), 1)
+    assert (step.task_hashes, step.follows_hashes, step.lease) == ((), True, 1)
     assert step.input

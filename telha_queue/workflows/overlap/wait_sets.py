@@ -50,7 +50,7 @@ class WaitSets:
         if not all(task.done() for task in tasks):
             for task in tasks:
                 task.key = ""
-        # The steps ahead may have run in another order. Storing this one would make every retry repeat the mismatch.
+        # The steps ahead may have run in another order. If this run's were stored, every retry would repeat a mismatch.
         if self._replay.is_replaying:
             return
         if len(tasks) > 1 and all(task.key for task in tasks):
