@@ -311,6 +311,12 @@ cdef class JobRecord:
         return int_or_none(self.view().unique_until)
 
     @property
+    def replaced_by(self):
+        """The id of the newer job that has superseded this one through its unique key, or None. See `Unique`."""
+        text = text_or_none(self.view().replaced_by)
+        return None if text is None else _types().UUID(text)
+
+    @property
     def depends_on(self):
         """The ids of all the job's dependencies."""
         return ids_of(self.view().depends_on)
@@ -477,6 +483,7 @@ def decode_record(bytes value not None):
         has_dependents=int_or_none(view.has_dependents),
         group=text_or_none(view.group),
         cost=int_or_none(view.cost),
+        replaced_by=text_or_none(view.replaced_by),
         extra=read_values(view.extra, view.extra_count),
     )
 

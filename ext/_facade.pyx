@@ -22,6 +22,9 @@ from telha_queue._internal._codec cimport JobRecord
 
 from time import monotonic
 
+from telha_queue.facade.running_jobs import require_not_erased
+from telha_queue.facade.running_jobs import running as _running
+
 cdef extern from *:
     bint PyUnicode_IS_COMPACT_ASCII(object text) noexcept
     void* PyUnicode_DATA(object text) noexcept
@@ -43,6 +46,7 @@ cdef enum:
     MAX_CACHED_FILTERS = 64
 
 cdef object MAX_LEASE_BYTES = max_lease_bytes()
+cdef object _running_job = _running.get
 
 
 cdef class GuardedClock:
@@ -413,7 +417,7 @@ cdef class QueueBase:
         Raises:
             IdempotencyConflict: The job that has this idempotency key has a different kind or payload.
             UniqueConflict: Another job holds the unique key, and `unique.on_conflict` does not resolve the conflict.
-            JobNotFound: A job in `depends_on` does not exist in this scope.
+            JobNotFound: A job in `depends_on` does not exist in this scope, or the calling handler's job was erased.
             BacklogFull: The job would exceed the `waiting` bound of a limit.
 
         """
@@ -425,6 +429,8 @@ cdef class QueueBase:
             expires_secs, unique, depends_on, dependency_policy, group, cost, self._max_payload_bytes, now_us,
             None if unique is None else self._exact_now_us
         )
+        if _running_job(None) is not None:
+            require_not_erased(scope)
         if key not in self._named_scopes and _scope_name(scope) is not None:
             self._store_scope_name(key, scope.name)
         record = self._engine.enqueue(key, job, now_us)

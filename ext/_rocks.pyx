@@ -20,6 +20,7 @@ from keeper.renew cimport last_seen_of, renew_leases
 from ops.archive cimport ArchiveRequest, JobRef, Retention, RetentionCounts, apply_retention, archive_or_purge
 from ops.configure cimport apply_settings, write_settings
 from ops.dependencies cimport list_dependents
+from ops.erase cimport erase_receipts, rewrite_files
 from ops.finish cimport NextLease
 from ops.lease cimport next_due_time
 from ops.limit_reports cimport LimitBlock, UsedKey, list_blocks, list_usage
@@ -1040,12 +1041,29 @@ cdef class Store:
         ]
 
     def delete_meta_row(self, bytes key not None, bytes expected not None):
-        """Delete an invalid metadata row if its value is still `expected`."""
+        """Delete a metadata row if its value is still `expected`."""
         cdef Bytes c_key = borrow_bytes(key)
         cdef Bytes c_expected = borrow_bytes(expected)
         cdef Status status
         with nogil:
             status = delete_meta_row(self._c, c_key, c_expected)
+        raise_for(&status)
+
+    def erase_receipts(self, bytes scope not None):
+        """Delete the receipts that have a record of a scope, unless they are in use. Returns how many there were."""
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef size_t found = 0
+        cdef Status status
+        with nogil:
+            status = erase_receipts(self._c, c_scope, &found)
+        raise_for(&status)
+        return found
+
+    def rewrite_files(self):
+        """Rewrite every file without the deleted rows, except those that a running consistency check can see."""
+        cdef Status status
+        with nogil:
+            status = rewrite_files(self._c)
         raise_for(&status)
 
     def put_rows(self, tuple rows not None):

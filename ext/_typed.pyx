@@ -1,7 +1,7 @@
 # cython: freethreading_compatible=True
 """The TYPED codec's fast path for plain values: those that have a `Shape`, without subclasses. Does not link RocksDB.
 
-It rejects nothing. Whatever it does not recognize goes to the general path in worker/codecs/typed_format.py, which
+It rejects nothing. Whatever it does not recognize goes to the general path in tasks/codecs/typed_format.py, which
 defines the format. Both must give the same bytes, because idempotency keys and workflow steps compare payloads;
 tests/worker/test_typed_plain.py and test_typed_shapes.py check that.
 """

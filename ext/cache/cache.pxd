@@ -156,6 +156,7 @@ cdef extern from "cache/pauses.hpp" namespace "telha" nogil:
         const PauseTimes* find(const PauseKey& key) noexcept
         void set(const PauseKey& key, const PauseTimes& times) noexcept
         void erase(const PauseKey& key) noexcept
+        int64_t first_end_us() noexcept
         int64_t next_end_us(const char* scope, const KindFilter& kinds) noexcept
         bint is_paused(const char* scope) noexcept
         bint is_paused(const char* scope, const Bytes& kind) noexcept
@@ -363,4 +364,5 @@ cdef extern from "cache/scheduler.hpp" namespace "telha" nogil:
         void end_call() noexcept
         void advance(int64_t now_us) noexcept
         void drop(const ScheduledJob& job) noexcept
+        bint has_refusals() noexcept
         int64_t next_due_us(const char* scope, const KindFilter& kinds) noexcept

@@ -128,6 +128,11 @@ class Pauses {
     return key;
   }
 
+  // The first end of any pause, or INT64_MAX.
+  int64_t first_end_us() const noexcept {
+    return ends_.empty() ? INT64_MAX : static_cast<int64_t>(ends_.begin()->first);
+  }
+
   // The first end of a pause that covers some jobs of a scope (null: all) and filter, or INT64_MAX.
   int64_t next_end_us(const char* scope, const KindFilter& kinds) const noexcept {
     for (const auto& [until_us, row] : ends_) {

@@ -250,6 +250,9 @@ class Scheduler {
 
   void end_call() noexcept { refusals_.end_call(Refresh{this}); }
 
+  // Whether a budget holds a job back. Any other job that becomes eligible can then change what the budget refuses.
+  bool has_refusals() const noexcept { return refusals_.any(); }
+
   // A time before which no matching job becomes eligible without a wake-up, or INT64_MAX. Ignores the ends of pauses.
   int64_t next_due_us(const char* scope, const KindFilter& kinds) noexcept {
     const bool has_job = next(scope, kinds).lane != nullptr;
@@ -278,7 +281,7 @@ class Scheduler {
     due_us = std::min(due_us, reserved_.first_end_us());
     for (Limit& limit : limits.all) {
       due_us = limit.next_opening_us(due_us, kMaxLookahead, [&](const JobTraits& job) {
-        return is_wanted(job) && tree.pending_count(limit, job) > 0;
+        return (refusals_.any() || is_wanted(job)) && tree.pending_count(limit, job) > 0;
       });
     }
     return due_us;

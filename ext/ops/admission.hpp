@@ -9,6 +9,7 @@
 #include <memory>
 #include <mutex>
 #include <string>
+#include <string_view>
 
 #include "cache/backlog_reservations.hpp"
 #include "record/record.hpp"
@@ -36,7 +37,8 @@ class Admission {
   bool is_active() const noexcept { return call_ != nullptr; }
 
   // Counts a new job, or returns kBacklogFull for the first limit by name that has no room for it.
-  [[gnu::noinline]] Status admit(const char* scope, const Bytes& kind, const Bytes& group) noexcept {
+  [[gnu::noinline]] Status admit(const char* scope, const Bytes& kind, const Bytes& group,
+                                 const Bytes& headers) noexcept {
     Store* const store = call_->store;
     const JobTraits job = traits(scope, kind, group);
     std::unique_lock lock(store->mutex);
@@ -46,7 +48,7 @@ class Admission {
       const std::string key = key_of(limit, job);
       const int64_t uncommitted = store->backlog.count(key) + call_->deltas[key];
       const int64_t waiting = limit.bounds_of(limit.key_of(job)).waiting;
-      if (store->scheduler.tree.pending_count(limit, job) + uncommitted >= waiting) {
+      if (store->scheduler.tree.pending_count(limit, job) + uncommitted >= waiting && !is_admitted(headers)) {
         return Status::backlog_full(limit.name, static_cast<uint64_t>(waiting));
       }
     }
@@ -82,6 +84,18 @@ class Admission {
     std::unique_lock<std::mutex> staging_lock;
     BacklogDeltas deltas;
   };
+
+  // Whether a job has ADMITTED_HEADER of telha_queue/config.py, which exempts it from the bound.
+  static bool is_admitted(const Bytes& headers) noexcept {
+    msgpack::Reader in(headers.data, headers.size);
+    uint32_t count = 0;
+    Bytes name, value;
+    if (headers.size == 0 || !in.array(&count)) return false;
+    for (uint32_t i = 0; i < count && in.text(&name) && in.text(&value); i += 2) {
+      if (std::string_view(name.data, name.size) == "telha-admitted") return true;
+    }
+    return false;
+  }
 
   static JobTraits traits(const char* scope, const Bytes& kind, const Bytes& group) noexcept {
     return {{scope, kScopeBytes}, {kind.data, kind.size}, {group.data, group.size}};

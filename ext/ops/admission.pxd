@@ -16,7 +16,7 @@ cdef extern from "ops/admission.hpp" namespace "telha" nogil:
         Admission() noexcept
         Status begin(Store* store) noexcept
         bint is_active() noexcept
-        Status admit(const char* scope, const Bytes& kind, const Bytes& group) noexcept
+        Status admit(const char* scope, const Bytes& kind, const Bytes& group, const Bytes& headers) noexcept
         void count(const Row& row, int change) noexcept
         void end_staging(bint will_commit) noexcept
         void release() noexcept
@@ -48,7 +48,7 @@ cdef inline Status admit_constrained(
     if replaced != NULL:
         admission.count(replaced[0], -1)
     if not _is_dead_on_creation(job, dependencies):
-        status = admission.admit(scope, job.kind, job.group)
+        status = admission.admit(scope, job.kind, job.group, job.headers)
     if replaced != NULL and not status.ok():
         admission.count(replaced[0], 1)
     return status

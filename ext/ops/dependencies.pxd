@@ -13,16 +13,16 @@ from ops.new_job cimport NewJobView, batch_index_of, is_batch_reference
 from ops.unique cimport retry_with_unique_key
 from record.command cimport SETTLE, Command
 from record.keys cimport (
-    COMPLETED, DEAD, ID_TEXT_BYTES, JOB_ID_BYTES, KEY_BYTES, LEASED, PENDING, encode_key, format_job_id, key_state,
+    COMPLETED, DEAD, ID_TEXT_BYTES, JOB_ID_BYTES, KEY_BYTES, PENDING, encode_key, format_job_id, key_state,
 )
-from record.record cimport Bytes, RecordView, Row, archived_row_of, encode_row, equal, is_nil, nil, row_of, text
+from record.record cimport Bytes, RecordView, Row, equal, is_nil, nil, row_of, text
 from record.transitions cimport POLICY_CANCEL, POLICY_PROCEED, set_has_dependents, set_waits_for
 from storage.rocksdb cimport Slice, WriteBatch
-from storage.storage cimport ARCHIVE, CODE_NOT_FOUND, JOBS, LINKS, Status, status_of
-from store.apply cimport apply_decoded
+from storage.storage cimport CODE_NOT_FOUND, LINKS, Status, status_of
+from store.apply cimport apply_decoded, put_without_event
 from store.lookup cimport find_key, find_locked, find_row, get_in_any_state
 from store.settlement_log cimport encode_link
-from store.store cimport CallGuard, Cursor, IdSet, Store, decode_row, slice_of_bytes
+from store.store cimport CallGuard, Cursor, IdSet, Store, decode_row
 
 cdef enum:
     DEPENDENT_AT = 1 + 16
@@ -269,23 +269,6 @@ cdef inline void link_dependencies(
     ):
         outcome.row, outcome.due_us = side_effect.row, side_effect.due_us
         pending.side_effects.add()[0] = side_effect
-
-
-cdef inline void put_without_event(
-    Store* store, const Row& row, const RecordView* job, WriteBatch* batch, Outcome* side_effect
-) noexcept nogil:
-    """Stage a bookkeeping update that appears in neither the event trail nor the change feed."""
-    side_effect.row = encode_row(row.key(), job[0], NULL)
-    if row.is_archived():
-        side_effect.row = archived_row_of(side_effect.row.key(), side_effect.row.value())
-    side_effect.due_us = job.lease_deadline if job.state == LEASED else job.not_before
-    side_effect.is_written = True
-    batch.PutLogData(Slice(b"amended", 7))
-    batch.Put(
-        store.database.family(ARCHIVE if row.is_archived() else JOBS),
-        Slice(side_effect.row.key(), KEY_BYTES),
-        slice_of_bytes(side_effect.row.value()),
-    )
 
 
 cdef inline Status resolve_dependency(

@@ -8,7 +8,7 @@ from ops.admission cimport Admission, admit_constrained, may_need_admission
 from ops.dependencies cimport Dependencies, fill_constraints, find_dependencies, link_dependencies
 from ops.new_job cimport NewJobView, collect_idempotency_rows, has_constraints
 from ops.unique cimport (
-    UniqueRequest, encode_unique_row, find_key_owner, put_unique_key, replace_key_owner, resolve_conflict,
+    UniqueRequest, encode_unique_row, find_key_owner, put_unique_key, resolve_conflict, supersede,
 )
 from record.backoff cimport add_duration_us
 from record.keys cimport JOB_ID_BYTES, KEY_BYTES, PENDING, encode_key, make_job_id
@@ -135,7 +135,7 @@ cdef inline Status stage_new_jobs(
             outcome.status = _stage_constrained(store, scope, &jobs[i], now_us, row_key, batch, pending, admission, out)
         else:
             if admission.is_active():
-                outcome.status = admission.admit(scope, jobs[i].kind, jobs[i].group)
+                outcome.status = admission.admit(scope, jobs[i].kind, jobs[i].group, jobs[i].headers)
             if outcome.status.ok():
                 _stage_job(store, scope, &jobs[i], NULL, now_us, row_key, batch, outcome)
         if not outcome.status.ok() and (atomic or not _is_per_job_error(outcome.status.code)):
@@ -165,11 +165,11 @@ cdef inline Status _stage_constrained(
     cdef Status status
     if not is_nil(job.unique_key):
         encode_unique_row(scope, job.unique_key, &key)
+        request.key, request.on_conflict = job.unique_key, job.on_conflict
+        request.kind, request.payload, request.headers = job.kind, job.payload, job.headers
+        request.cost, request.not_before, request.max_wait_us = job.cost, job.not_before, job.max_wait_us
         status = find_key_owner(store, scope, key, job.unique_key, now_us, pending, &owner_row, &owner)
         if status.ok():
-            request.key, request.on_conflict = job.unique_key, job.on_conflict
-            request.kind, request.payload, request.headers = job.kind, job.payload, job.headers
-            request.cost, request.not_before, request.max_wait_us = job.cost, job.not_before, job.max_wait_us
             outcome.row = owner_row
             status = resolve_conflict(store, &request, &owner, now_us, batch, pending, outcome, &replaces_owner)
             if not replaces_owner:
@@ -183,9 +183,9 @@ cdef inline Status _stage_constrained(
         return status
     _stage_job(store, scope, job, &dependencies, now_us, row_key, batch, outcome)
     link_dependencies(store, &dependencies, now_us, batch, pending, outcome)
-    if replaces_owner:
-        status = replace_key_owner(
-            store, pending.latest(owner_row), job.on_conflict, outcome.row.job_id(), now_us, batch, pending
+    if not owner_row.is_null():
+        status = supersede(
+            store, pending.latest(owner_row), replaces_owner, &request, outcome.row.job_id(), now_us, batch, pending
         )
     if not is_nil(job.unique_key):
         put_unique_key(store, key, outcome.row, batch, pending)

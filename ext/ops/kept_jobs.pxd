@@ -1,6 +1,6 @@
 """Which finished jobs retention keeps beyond their purge age. Must match `_reason_to_keep` in rules/retention.py.
 
-docs/guides/operating.md states the rule. A job is also kept if a read fails, or if a dependent is changing.
+docs/reference/storage.md has the rule. A job is also kept if a read fails, or if a dependent is changing.
 """
 
 from libc.stdint cimport int64_t

@@ -399,6 +399,8 @@ cdef inline Status next_due_time(Store* store, const char* scope, LeaseRequest r
     due_us[0] = min(due_us[0], store.windows.pauses.next_end_us(scope, request.kinds[0]))
     if store.scheduler.is_active():
         due_us[0] = min(due_us[0], max(request.now_us, store.scheduler.next_due_us(scope, request.kinds[0])))
+        if store.scheduler.has_refusals():
+            due_us[0] = min(due_us[0], store.windows.pauses.first_end_us())
         return status
     window = store.windows.find(scope, request.kinds[0])
     while status.ok():

@@ -15,13 +15,14 @@ from libc.stdint cimport int64_t
 from libcpp.string cimport string
 
 from cache.cache cimport JobId, List, MutexLock, Outcome, PendingChanges, append_bytes, assign_bytes
-from ops.dependencies cimport id_list_of, offset_of_id, put_without_event, read_dependents, resolve_dependency
+from ops.dependencies cimport id_list_of, offset_of_id, read_dependents, resolve_dependency
 from record.command cimport APPLIED
 from record.keys cimport COMPLETED, JOB_ID_BYTES, KEY_BYTES, LEASED, PENDING, key_state
 from record.record cimport RecordView, Row
 from record.transitions cimport set_has_dependents, set_waits_for
 from storage.rocksdb cimport PinnableSlice, Slice, WriteBatch
 from storage.storage cimport CODE_NOT_FOUND, CODE_STORAGE, LINKS, Status
+from store.apply cimport put_without_event
 from store.lookup cimport find_key, find_locked, get_job, get_value
 from store.notify cimport commit_and_unlock
 from store.settlement_log cimport SettlementLog, SettlementLogs, replay

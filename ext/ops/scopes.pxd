@@ -83,7 +83,7 @@ cdef inline Status list_meta_rows(
 
 
 cdef inline Status delete_meta_row(Store* store, Bytes key, Bytes expected) noexcept nogil:
-    """Delete an invalid metadata row if its value is still `expected`."""
+    """Delete a metadata row if its value is still `expected`."""
     cdef CallGuard guard
     cdef unique_ptr[SchedulerChange] exclusion
     cdef PinnableSlice stored

@@ -10,14 +10,14 @@ from libcpp.string cimport string
 
 from cache.cache cimport Outcome, PendingChanges, UniqueKeyOwner, append_bytes, assign_bytes
 from record.command cimport CANCEL, COALESCE, EXPIRE, CoalescedFields, Command, make_command
-from record.keys cimport DEAD, ID_TEXT_BYTES, JOB_ID_BYTES, LEASED, PENDING, SCOPE_BYTES, format_job_id, key_state
+from record.keys cimport COMPLETED, DEAD, ID_TEXT_BYTES, JOB_ID_BYTES, LEASED, PENDING, SCOPE_BYTES, format_job_id
 from record.record cimport Bytes, RecordView, Row, equal, is_nil, nil
 from record.transitions cimport is_expired
 from storage.rocksdb cimport PinnableSlice, Slice, WriteBatch
 from storage.storage cimport (
     CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT, PAYLOADS, UNIQUE, Status, status_corrupt, status_of, status_rejected,
 )
-from store.apply cimport MAX_INLINE_BYTES, apply_command, apply_decoded
+from store.apply cimport MAX_INLINE_BYTES, apply_decoded, put_without_event
 from store.lookup cimport find_locked, get_value
 from store.store cimport Store, decode_row, slice_of, slice_of_bytes
 
@@ -70,7 +70,10 @@ cdef inline Status find_key_owner(
     Store* store, const char* scope, const string& row_key, Bytes key, int64_t now_us, PendingChanges* pending,
     Row* row, RecordView* out
 ) noexcept nogil:
-    """Read the job that owns a unique key, including staged changes. Returns CODE_NOT_FOUND if the key is free."""
+    """Read the job that owns a unique key, including staged changes. Returns CODE_NOT_FOUND if the key is free.
+
+    `row` is then the job that last owned the key, or null if there is none.
+    """
     cdef PinnableSlice job_id
     cdef UniqueKeyOwner* staged_owner = pending.find_unique_owner(row_key)
     cdef Status status
@@ -105,14 +108,15 @@ cdef inline Status resolve_conflict(
     """Apply a new job's conflict policy. On entry, `outcome.row` is the owner's row.
 
     The result is the owner (possibly coalesced) or an error. If the owner must give way, this only sets
-    `replaces_owner`, and the caller must stage the new job and call `replace_key_owner`.
+    `replaces_owner`, and the caller must stage the new job and call `supersede`.
     """
-    if request.on_conflict == CONFLICT_RETURN:
+    cdef bint is_same_kind = equal(owner.kind, request.kind)
+    if request.on_conflict == CONFLICT_RETURN and is_same_kind:
         return Status()
     if request.on_conflict == CONFLICT_REPLACE:
         replaces_owner[0] = True
         return Status()
-    if request.on_conflict == CONFLICT_RAISE or owner.state != PENDING or not equal(owner.kind, request.kind):
+    if request.on_conflict == CONFLICT_RAISE or owner.state != PENDING or not is_same_kind:
         return status_rejected(CODE_UNIQUE_CONFLICT, 0, owner.state)
     if is_expired(owner, now_us):  # it would never run the new payload
         replaces_owner[0] = True
@@ -154,26 +158,44 @@ cdef inline Status _coalesce(
     return status
 
 
-cdef inline Status replace_key_owner(
-    Store* store, const Row& row, uint8_t on_conflict, const char* new_id, int64_t now_us, WriteBatch* batch,
-    PendingChanges* pending
+cdef inline Status supersede(
+    Store* store, const Row& row, bint is_owner, const UniqueRequest* request, const char* new_id, int64_t now_us,
+    WriteBatch* batch, PendingChanges* pending
 ) noexcept nogil:
-    """Cancel or expire a key's previous owner in favor of the job `new_id`. A finished owner is left unchanged."""
+    """Mark a key's previous owner as replaced by the job `new_id`, if that makes its work stale.
+
+    A job that still owns the key is also cancelled or expired, unless it has finished.
+    """
     cdef char[REPLACED_BYTES] detail
     cdef Command command
+    cdef RecordView job
     cdef Outcome updated
-    cdef Status status
-    if key_state(row.key()) != PENDING and key_state(row.key()) != LEASED:
+    cdef Status status = decode_row(row.key(), row.value(), &job)
+    if not status.ok() or not _supersedes(request, &job, is_owner):
         return status
-    command.operation = CANCEL if on_conflict == CONFLICT_REPLACE else EXPIRE
-    command.detail.data = detail
-    command.detail.size = REPLACED_BYTES
     memcpy(detail, b"replaced by ", REPLACED_AT)
     format_job_id(detail + REPLACED_AT, new_id)
-    status = apply_command(store, row, &command, now_us, batch, &updated)
+    job.replaced_by.data = detail + REPLACED_AT
+    job.replaced_by.size = ID_TEXT_BYTES
+    if is_owner and job.state != DEAD:
+        command.operation = CANCEL if request.on_conflict == CONFLICT_REPLACE else EXPIRE
+        command.detail.data = detail
+        command.detail.size = REPLACED_BYTES
+        status = apply_decoded(store, row, &job, &command, now_us, batch, &updated)
+    else:
+        put_without_event(store, row, &job, batch, &updated)
     if status.ok():
         pending.side_effects.add()[0] = updated
     return status
+
+
+cdef inline bint _supersedes(const UniqueRequest* request, const RecordView* previous, bint is_owner) noexcept nogil:
+    # Must match _supersedes in telha_queue/engines/rules/enqueue.py.
+    if request.on_conflict == CONFLICT_RETURN or request.on_conflict == CONFLICT_RAISE or previous.state == COMPLETED:
+        return False
+    if not is_owner and previous.unique_until != UNTIL_LEASED and previous.unique_until != UNTIL_DONE:
+        return False  # the key's time has lapsed
+    return request.on_conflict == CONFLICT_REPLACE or equal(previous.kind, request.kind)
 
 
 cdef inline Status retry_with_unique_key(

@@ -9,7 +9,7 @@ from libc.string cimport memcmp
 from cache.cache cimport JobId, List, MutexLock, Outcome, PendingChanges
 from ops.dependencies cimport retry_job
 from ops.limits cimport apply_cost, stage_cost
-from record.command cimport CANCEL, COMPLETE, FAIL, RELEASE, RESCHEDULE, RETRY, Command, Operation
+from record.command cimport CANCEL, COMPLETE, FAIL, RECORD_OUTCOME, RELEASE, RESCHEDULE, RETRY, Command, Operation
 from record.keys cimport DEAD, JOB_ID_BYTES, LEASED, PENDING, SCOPE_BYTES, State
 from record.record cimport Row, is_nil
 from storage.rocksdb cimport WriteBatch
@@ -209,7 +209,7 @@ cdef inline State _likely_state(Operation op) noexcept nogil:
     """The state to try first when looking up a job for this operation."""
     if op == RETRY:
         return DEAD
-    return PENDING if op == CANCEL or op == RESCHEDULE else LEASED
+    return PENDING if op == CANCEL or op == RESCHEDULE or op == RECORD_OUTCOME else LEASED
 
 
 cdef inline Row find_leased(Store* store, const JobUpdate* update) noexcept nogil:

@@ -7,7 +7,7 @@ from libc.stdint cimport INT64_MAX, UINT32_MAX, UINT64_MAX, UINT8_MAX, int16_t, 
 from libcpp.string cimport string
 
 from record.backoff cimport Policy
-from record.command cimport CAUSE_CRASH, RECLAIM, Cause, Command, Operation
+from record.command cimport CAUSE_CRASH, OPERATION_END, Cause, Command, Operation
 from record.keys cimport JOB_ID_BYTES
 from record.record cimport Bytes, is_nil, kProgressScale, nil
 
@@ -58,7 +58,7 @@ cdef inline int64_t checked_time(str name, value) except -1:
 
 cdef inline int read_command(command, Command* out) except -1:
     """Read a telha_queue.model.transitions.Command. `out` borrows its strings, so the caller must keep it alive."""
-    out.operation = <Operation><int>checked_uint("operation", command.operation, RECLAIM)
+    out.operation = <Operation><int>checked_uint("operation", command.operation, <int>OPERATION_END - 1)
     out.worker_id = checked_utf8("worker_id", command.worker_id)
     out.lease_generation = checked_uint("lease_generation", command.lease_generation, UINT64_MAX)
     out.ttl_us = checked_time("ttl_us", command.ttl_us)

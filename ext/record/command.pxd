@@ -24,6 +24,8 @@ cdef enum Operation:
     LINK = 16
     RESET = 17
     RECLAIM = 18
+    RECORD_OUTCOME = 19
+    OPERATION_END  # must stay last
 
 cdef enum Cause:
     CAUSE_ERROR = 0
@@ -51,7 +53,7 @@ cdef struct Command:
     uint64_t lease_generation
     int64_t ttl_us
     Bytes detail
-    Bytes continuation
+    Bytes continuation  # RECORD_OUTCOME: the dead_reason, or empty to complete the job
     bint retryable
     bint accept_late
     int64_t delay_us  # -1 means no delay for RELEASE and backoff for FAIL. COALESCE: a debounce's maximum wait, or -1

@@ -15,7 +15,7 @@ namespace telha::record {
 using msgpack::Reader;
 using msgpack::Writer;
 
-constexpr uint32_t kOptionalFields = 15;
+constexpr uint32_t kOptionalFields = 16;
 constexpr uint64_t kProgressScale = 1'000'000;
 constexpr int64_t kMaxCost = 1'000'000'000'000;
 constexpr uint64_t kMaxOptionalNumber = INT64_MAX;
@@ -38,6 +38,7 @@ struct OptionalFields {
   Bytes depends_on;  // concatenated job ids
   Bytes waits_for;   // concatenated job ids
   Bytes group;
+  Bytes replaced_by;  // a job id as text
 };
 
 // The amount that a lease of the job takes from a budget.
@@ -74,6 +75,7 @@ inline bool optional_group(Reader& in, Bytes* out) noexcept {
   if (count > 12 && !in.optional_uint(&out->has_dependents, kMaxOptionalNumber)) return "has_dependents";
   if (count > 13 && !optional_group(in, &out->group)) return "group";
   if (count > 14 && !in.optional_uint(&out->cost, kMaxCost)) return "cost";
+  if (count > 15 && !in.optional_text(&out->replaced_by)) return "replaced_by";
   return nullptr;
 }
 
@@ -84,6 +86,7 @@ inline bool has_external_result(const OptionalFields& fields) noexcept {
 
 // Returns the number of optional fields to write: all up to the last one that is not nil.
 inline uint32_t optional_field_count(const OptionalFields& fields) noexcept {
+  if (!is_nil(fields.replaced_by)) return 16;
   if (fields.cost >= 0) return 15;
   if (!is_nil(fields.group)) return 14;
   const bool has_bytes = !is_nil(fields.progress_text) || !is_nil(fields.durable_continuation) ||
@@ -109,7 +112,7 @@ inline uint32_t optional_field_count(const OptionalFields& fields) noexcept {
 
 inline size_t max_optional_bytes(const OptionalFields& fields) noexcept {
   return fields.progress_text.size + fields.durable_continuation.size + fields.result.size + fields.unique_key.size +
-         fields.depends_on.size + fields.waits_for.size + fields.group.size;
+         fields.depends_on.size + fields.waits_for.size + fields.group.size + fields.replaced_by.size;
 }
 
 // Takes and returns the writer by value, so that the caller can keep it in a register.
@@ -130,6 +133,7 @@ inline size_t max_optional_bytes(const OptionalFields& fields) noexcept {
   if (count > 12) writer.optional_uint(fields.has_dependents);
   if (count > 13) writer.optional_text(fields.group);
   if (count > 14) writer.optional_uint(fields.cost);
+  if (count > 15) writer.optional_text(fields.replaced_by);
   return writer;
 }
 

@@ -55,6 +55,7 @@ cdef extern from "record/record.hpp" namespace "telha::record" nogil:
         Bytes depends_on
         Bytes waits_for
         Bytes group
+        Bytes replaced_by
         Bytes extra
         uint64_t created_at
         uint64_t lease_generation

@@ -12,8 +12,8 @@ from libcpp.string cimport string
 from record.backoff cimport Policy, add_duration_us, backoff_us, count_failed_attempt, dead_reason_for
 from record.command cimport (
     APPLIED, CANCEL, CAUSE_CRASH, CAUSE_TIMEOUT, CHECKPOINT, COALESCE, COMPLETE, EXPIRE, EXTEND, FAIL,
-    INVALID_TRANSITION, LEASE, LEASE_CONFLICT, LINK, NOT_DUE, PROGRESS, REAP, RECLAIM, RELEASE, RESCHEDULE, RESET,
-    RESTORE, SETTLE, STATS, Command, TransitionEvent,
+    INVALID_TRANSITION, LEASE, LEASE_CONFLICT, LINK, NOT_DUE, PROGRESS, REAP, RECLAIM, RECORD_OUTCOME, RELEASE,
+    RESCHEDULE, RESET, RESTORE, SETTLE, STATS, Command, TransitionEvent,
 )
 from record.keys cimport COMPLETED, DEAD, LEASED, PENDING, State
 from record.record cimport Bytes, NewEvent, RecordView, encode, equal, is_nil, nil, text
@@ -76,6 +76,8 @@ cdef inline int step(
         return _reset(after, command, now_us, emitted)
     if command.operation == RECLAIM:
         return _set_reaped(after, now_us, policy, emitted) if _owns_lease(after, command) else LEASE_CONFLICT
+    if command.operation == RECORD_OUTCOME:
+        return _record_outcome(after, command, now_us, emitted)
     return _retry(after, command, now_us, emitted)
 
 
@@ -189,6 +191,8 @@ cdef inline int _fail(
         reason = b"timeout"
     if reason != NULL:
         return _dead_letter(job, emitted, now_us, reason, command.detail)
+    if not is_nil(job.replaced_by):
+        return _give_way(job, emitted, now_us)
     if command.delay_us < 0:
         _set_backoff(job, now_us, policy)
     else:
@@ -203,6 +207,8 @@ cdef inline int _release(
 ) noexcept nogil:
     if not _owns_lease(job, command):
         return LEASE_CONFLICT
+    if not is_nil(job.replaced_by):
+        return _give_way(job, emitted, now_us)
     _set_delayed(job, now_us, command.delay_us)
     if _expires_before_due(job, now_us):
         return _dead_letter(job, emitted, now_us, b"expired", nil())
@@ -226,6 +232,8 @@ cdef inline int _set_reaped(
     job.reaped_worker_id = worker_id
     reason = dead_reason_for(job, True, policy)
     if reason == NULL:
+        if not is_nil(job.replaced_by):
+            return _give_way(job, emitted, now_us)
         _set_backoff(job, now_us, policy)
         if not _expires_before_due(job, now_us):
             return _set_event(emitted, now_us, b"reaped", worker_id)
@@ -254,7 +262,8 @@ cdef inline int _retry(
     job.state = PENDING
     job.attempts = 0
     job.crashes = 0
-    set_waits_for(job, command.waits_for, -1)
+    set_waits_for(job, command.waits_for, job.not_before if job.not_before > now_us else -1)
+    job.replaced_by = nil()
     job.dead_reason = nil()
     job.reaped_worker_id = nil()
     if is_expired(job, now_us):
@@ -302,6 +311,25 @@ cdef inline int _reschedule(
         else:
             job.held_not_before = not_before
     return _set_event(emitted, now_us, b"rescheduled", command.detail)
+
+
+cdef inline int _record_outcome(
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* emitted
+) noexcept nogil:
+    if job.state != PENDING or job.lease_generation > 0:
+        return INVALID_TRANSITION
+    if command.continuation.size == 0:
+        if not is_nil(job.waits_for):
+            return INVALID_TRANSITION
+        _set_completed(job, command)
+        job.not_before = -1
+        return _set_event(emitted, now_us, b"completed", command.detail)
+    set_waits_for(job, job.waits_for, command.not_before)
+    if equal(command.continuation, text(b"cancelled")):
+        return _cancel(job, command, now_us, emitted)
+    _dead_letter(job, emitted, now_us, b"", command.detail)
+    job.dead_reason = command.continuation
+    return APPLIED
 
 
 cdef inline int _coalesce(
@@ -406,10 +434,11 @@ cdef inline void _set_backoff(RecordView* job, int64_t now_us, const Policy* pol
     job.not_before = add_duration_us(now_us, backoff_us(policy, job.attempts))
 
 
-cdef inline void _set_dead(RecordView* job, const char* reason) noexcept nogil:
-    # waits_for is preserved because a retry needs it.
+cdef inline void _set_dead(RecordView* job, int64_t now_us, const char* reason) noexcept nogil:
+    # A retry needs waits_for, and the due time of a job that has never run.
+    cdef int64_t due_us = job.not_before if is_nil(job.waits_for) else job.held_not_before
     _clear_lease(job, DEAD)
-    job.not_before = -1
+    job.not_before = due_us if job.lease_generation == 0 and due_us > now_us else -1
     job.held_not_before = -1
     job.dead_reason = text(reason)
 
@@ -425,7 +454,7 @@ cdef inline void set_waits_for(RecordView* job, Bytes waits_for, int64_t not_bef
 cdef inline int _dead_letter(
     RecordView* job, TransitionEvent* emitted, int64_t now_us, const char* reason, Bytes detail
 ) noexcept nogil:
-    _set_dead(job, reason)
+    _set_dead(job, now_us, reason)
     return _set_event(emitted, now_us, b"dead", detail)
 
 
@@ -433,9 +462,16 @@ cdef inline int _terminate(
     RecordView* job, TransitionEvent* emitted, int64_t now_us, const char* reason, Bytes detail
 ) noexcept nogil:
     # For cancel and expire, where the reason is also the event name. Clearing reaped_worker_id forbids late completion.
-    _set_dead(job, reason)
+    _set_dead(job, now_us, reason)
     job.reaped_worker_id = nil()
     return _set_event(emitted, now_us, reason, detail)
+
+
+cdef inline int _give_way(RecordView* job, TransitionEvent* emitted, int64_t now_us) noexcept nogil:
+    # A replaced job is cancelled instead of running again, which could overwrite the newer job's work.
+    _terminate(job, emitted, now_us, b"cancelled", job.replaced_by)
+    emitted.event.prefix = text(b"replaced by ")
+    return APPLIED
 
 
 cdef inline int _set_event(

@@ -177,6 +177,11 @@ class Database {
     if (reclaimer_) reclaimer_->request();
   }
 
+  // See SpaceReclaimer::rewrite_all().
+  rocksdb::Status rewrite_files() noexcept {
+    return reclaimer_ ? reclaimer_->rewrite_all() : rocksdb::Status::IOError("the store is read-only");
+  }
+
   // See ResultCompression::note(). Does nothing after open_read_only().
   void note_result(const rocksdb::Slice& result) noexcept {
     if (result_compression_) result_compression_->note(result);

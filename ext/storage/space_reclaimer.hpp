@@ -66,6 +66,19 @@ class SpaceReclaimer {
     }
   }
 
+  // Rewrites every file in the calling thread, so that none keeps a row that was deleted before the oldest snapshot.
+  rocksdb::Status rewrite_all() noexcept {
+    for (Family family : families_) {  // a WAL is deleted only when every family has been flushed
+      if (!has_room_to_flush(family)) return rocksdb::Status::NoSpace("too little disk space to rewrite the files");
+      if (rocksdb::Status status = db_->Flush({}, family); !status.ok()) return status;
+    }
+    for (Family family : families_) {
+      rocksdb::Status status = db_->CompactRange(compaction_options(), family, nullptr, nullptr);
+      if (!status.ok()) return status;
+    }
+    return {};
+  }
+
   // Call after writing a batch that has range tombstones. Thread-safe.
   [[gnu::cold, gnu::noinline]] void note_range_tombstones(const rocksdb::WriteBatch& batch) noexcept {
     RangeFinder finder(this);
@@ -157,12 +170,17 @@ class SpaceReclaimer {
     });
   }
 
-  // Returns whether it has compacted any range.
-  bool compact(Family family) noexcept {
-    bool has_compacted = false;
+  static rocksdb::CompactRangeOptions compaction_options() noexcept {
     rocksdb::CompactRangeOptions options;
     options.exclusive_manual_compaction = false;
     options.bottommost_level_compaction = rocksdb::BottommostLevelCompaction::kForceOptimized;
+    return options;
+  }
+
+  // Returns whether it has compacted any range.
+  bool compact(Family family) noexcept {
+    bool has_compacted = false;
+    const rocksdb::CompactRangeOptions options = compaction_options();
     SstLayout layout(db_, family);
     for (const KeyRange& tombstones : layout.tombstone_ranges()) {
       const KeyRange range = layout.aligned(tombstones);

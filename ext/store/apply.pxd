@@ -8,7 +8,9 @@ from cache.cache cimport Outcome, is_control_kind
 from record.backoff cimport Policy
 from record.command cimport APPLIED, CANCEL, LEASE_CONFLICT, Command, TransitionEvent
 from record.keys cimport COMPLETED, DEAD, JOB_ID_BYTES, KEY_BYTES, LEASED, PENDING, key_priority, key_state, put_be64
-from record.record cimport Bytes, RecordView, Row, UninitializedView, encode_row, finished_at_us, is_nil, kind_of
+from record.record cimport (
+    Bytes, RecordView, Row, UninitializedView, archived_row_of, encode_row, finished_at_us, is_nil, kind_of,
+)
 from record.transitions cimport step
 from storage.rocksdb cimport ColumnFamilyHandle, Slice, WriteBatch
 from storage.storage cimport (
@@ -35,6 +37,23 @@ cdef inline Status apply_command(
     if status.ok():
         status = apply_decoded(store, row, &job.view, command, now_us, batch, outcome)
     return status
+
+
+cdef inline void put_without_event(
+    Store* store, const Row& row, const RecordView* job, WriteBatch* batch, Outcome* side_effect
+) noexcept nogil:
+    """Stage a bookkeeping update that appears in neither the event trail nor the change feed."""
+    side_effect.row = encode_row(row.key(), job[0], NULL)
+    if row.is_archived():
+        side_effect.row = archived_row_of(side_effect.row.key(), side_effect.row.value())
+    side_effect.due_us = job.lease_deadline if job.state == LEASED else job.not_before
+    side_effect.is_written = True
+    batch.PutLogData(Slice(b"amended", 7))
+    batch.Put(
+        store.database.family(ARCHIVE if row.is_archived() else JOBS),
+        Slice(side_effect.row.key(), KEY_BYTES),
+        slice_of_bytes(side_effect.row.value()),
+    )
 
 
 cdef inline Status apply_decoded(

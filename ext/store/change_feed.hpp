@@ -179,7 +179,7 @@ class ChangeFeed {
     }
 
     // "amended" marks the next job row as bookkeeping that produces no change; see put_without_event() in
-    // ops/dependencies.pxd. Anything else comes from stage_change().
+    // store/apply.pxd. Anything else comes from stage_change().
     void LogData(const rocksdb::Slice& data) override {
       if (data == "amended") {
         skip_next_put_ = true;

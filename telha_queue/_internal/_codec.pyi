@@ -190,6 +190,10 @@ class JobRecord:
         """The key of the job's `Unique` constraint, or None. Only one job per scope holds a key at a time."""
 
     @property
+    def replaced_by(self) -> UUID | None:
+        """The id of the newer job that has superseded this one through its unique key, or None. See `Unique`."""
+
+    @property
     def unique_until(self) -> int | None:
         """When the unique key is released: 1 when leased, 2 when finished, else a timestamp. None without a key."""
 

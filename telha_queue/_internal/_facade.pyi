@@ -167,7 +167,7 @@ class QueueBase:
         Raises:
             IdempotencyConflict: The job that has this idempotency key has a different kind or payload.
             UniqueConflict: Another job holds the unique key, and `unique.on_conflict` does not resolve the conflict.
-            JobNotFound: A job in `depends_on` does not exist in this scope.
+            JobNotFound: A job in `depends_on` does not exist in this scope, or the calling handler's job was erased.
             BacklogFull: The job would exceed the `waiting` bound of a limit.
 
         """

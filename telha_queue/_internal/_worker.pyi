@@ -10,8 +10,8 @@ from typing_extensions import disjoint_base
 
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
-from telha_queue.worker.completing import Completion
-from telha_queue.worker.task import AnyTask
+from telha_queue.tasks.completing import Completion
+from telha_queue.tasks.task import AnyTask
 
 _Job = TypeVar("_Job", bound=RunningJobBase)
 

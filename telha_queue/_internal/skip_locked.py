@@ -2,7 +2,7 @@
 
 On PostgreSQL, an application's transaction can lock a job for any length of time, and a write normally waits for it. In
 this mode, that job's outcome is JobLocked instead, and an atomic call raises that error. The caller tries again later.
-A server's client passes the mode on in a header. Other engines, and older servers, ignore it.
+A server's client passes the mode on in a header. Other engines ignore it.
 """
 
 from __future__ import annotations

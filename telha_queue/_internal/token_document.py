@@ -27,6 +27,6 @@ class TokenDocument(NamedTuple):
         return cls([*document["tokens"]], [*document["suspended"]] if "suspended" in document else None)
 
     def encode(self) -> bytes:
-        """Serialize the document. Earlier releases ignore `suspended`, so they do not accept those tokens either."""
+        """Serialize the document."""
         suspended = {} if self.suspended is None else {"suspended": self.suspended}
         return json.dumps({"version": _VERSION, "tokens": self.tokens, **suspended}, indent=1).encode()

@@ -13,8 +13,8 @@ class RecordFields(NamedTuple):
     """The fields of a job record, in storage order.
 
     Times are integer microseconds. `payload` is None if it is stored in a separate row. `headers` alternates names and
-    values. `depends_on` and `waits_for` are concatenated job ids. A `cost` of None stands for 1. `extra` preserves
-    fields added by a newer release.
+    values. `depends_on` and `waits_for` are concatenated job ids. A `cost` of None stands for 1. `replaced_by` is a
+    job id as text. `extra` preserves fields added by a newer release.
     """
 
     job_id: bytes
@@ -54,6 +54,7 @@ class RecordFields(NamedTuple):
     has_dependents: int | None = None
     group: str | None = None
     cost: int | None = None
+    replaced_by: str | None = None
     extra: tuple[Any, ...] = ()
 
 

@@ -49,8 +49,7 @@ def limiting_repeats(engine: Engine, counted: Counted, work: Callable[..., T], /
 
 def _set_counted(engine: Engine, counted: Counted) -> None:
     _counted.set(counted)
-    if hasattr(engine, "count_repeats"):  # the compiled store cannot read a context variable without the GIL
-        engine.count_repeats(counted)
+    engine.count_repeats(counted)
 
 
 def too_many_repeats(size_bytes: int) -> PayloadTooLarge:

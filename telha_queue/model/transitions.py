@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import CONTROL_KINDS, MAX_ATTEMPTS, TRAIL_BYTES, TRAIL_EVENTS, QueueConfig
-from telha_queue.job import CANCEL, HOLD, Cause, JobEvent, JobState
+from telha_queue.job import CANCEL, HOLD, REPLACED_PREFIX, Cause, JobEvent, JobState
 from telha_queue.model.record import RecordFields
 
 MAX_GENERATION = 2**64 - 1
@@ -44,6 +44,21 @@ class Operation(IntEnum):
     """EXTEND that also sets `attempts` and `crashes` to 0."""
     RECLAIM = 18
     """REAP of one lease, whatever its deadline."""
+    RECORD_OUTCOME = 19
+
+
+COMMAND_FIELDS = {
+    Operation.EXTEND: ("ttl_us",),
+    Operation.CHECKPOINT: ("continuation", "durable", "ttl_us"),
+    Operation.PROGRESS: ("progress", "detail", "ttl_us"),
+    Operation.STATS: ("detail",),
+    Operation.RELEASE: ("delay_us",),
+    Operation.RECLAIM: (),
+    Operation.RETRY: ("detail",),
+    Operation.CANCEL: ("detail",),
+    Operation.RESCHEDULE: ("priority", "not_before", "detail"),
+}
+"""The fields of `Command` that a client sends for each operation, in wire order. FAIL sends a `FailureInfo`."""
 
 
 class Rejection(IntEnum):
@@ -67,6 +82,7 @@ class Command(NamedTuple):
     ttl_us: int = 0
     detail: str | None = None
     continuation: bytes = b""
+    """RECORD_OUTCOME: the `dead_reason`, or empty to complete the job. 0.7.0 cannot decode another field."""
     retryable: bool = True
     accept_late: bool = False
     delay_us: int | None = None
@@ -74,7 +90,8 @@ class Command(NamedTuple):
     COALESCE: the maximum wait of a debounce, or None for plain coalescing."""
     cause: Cause = Cause.ERROR
     not_before: int | None = None
-    """RESCHEDULE: None keeps the current value and 0 clears it. COALESCE: the due time that a debounce asks for."""
+    """RESCHEDULE: None keeps the current value and 0 clears it. COALESCE: the due time that a debounce asks for.
+    RECORD_OUTCOME: the due time of a job that dies."""
     priority: int | None = None
     """RESCHEDULE: None keeps the current value."""
     durable: bool = False
@@ -208,6 +225,8 @@ def _fail(record: RecordFields, command: Command, now_us: int, policy: Policy) -
     reason = _dead_reason_for(failed, has_crashed, policy) if command.retryable else "not_retryable"
     if reason is not None:
         return _dead_letter(failed, now_us, "timeout" if command.cause == Cause.TIMEOUT else reason, command.detail)
+    if record.replaced_by is not None:
+        return _give_way(failed, now_us)
     delay_us = command.delay_us
     pending = _set_backoff(failed, now_us, policy) if delay_us is None else _set_delayed(failed, now_us, delay_us)
     if _expires_before_due(pending, now_us):
@@ -218,6 +237,8 @@ def _fail(record: RecordFields, command: Command, now_us: int, policy: Policy) -
 def _release(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
     if not _owns_lease(record, command):
         return Rejection.LEASE_CONFLICT
+    if record.replaced_by is not None:
+        return _give_way(record, now_us)
     pending = _set_delayed(record, now_us, command.delay_us or 0)
     if _expires_before_due(pending, now_us):
         return _dead_letter(pending, now_us, "expired", None)
@@ -239,6 +260,8 @@ def _reclaim(record: RecordFields, command: Command, now_us: int, policy: Policy
 def _set_reaped(record: RecordFields, now_us: int, policy: Policy) -> RecordFields:
     failed = _count_failed_attempt(record, has_crashed=True)._replace(reaped_worker_id=record.worker_id)
     reason = _dead_reason_for(failed, has_crashed=True, policy=policy)
+    if reason is None and record.replaced_by is not None:
+        return _give_way(failed, now_us)
     pending = _set_backoff(failed, now_us, policy)
     if reason is None and _expires_before_due(pending, now_us):
         reason = "expired"
@@ -250,8 +273,8 @@ def _set_reaped(record: RecordFields, now_us: int, policy: Policy) -> RecordFiel
 def _retry(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
     if record.state != JobState.DEAD:
         return Rejection.INVALID_TRANSITION
-    pending = set_waits_for(record, command.waits_for, None)._replace(
-        state=JobState.PENDING, attempts=0, crashes=0, dead_reason=None, reaped_worker_id=None
+    pending = set_waits_for(record, command.waits_for, _if_later(record.not_before, now_us))._replace(
+        state=JobState.PENDING, attempts=0, crashes=0, dead_reason=None, reaped_worker_id=None, replaced_by=None
     )
     if is_expired(record, now_us):
         pending = pending._replace(expires_at=None)  # an explicit retry overrides the expiry
@@ -285,6 +308,20 @@ def _reschedule(record: RecordFields, command: Command, now_us: int, policy: Pol
     if command.not_before is not None:
         updated = _set_due(updated, command.not_before or None)
     return log_event(updated, now_us, "rescheduled", command.detail)
+
+
+def _record_outcome(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
+    if record.state != JobState.PENDING or record.lease_generation:
+        return Rejection.INVALID_TRANSITION
+    if not command.continuation:
+        if record.waits_for is not None:
+            return Rejection.INVALID_TRANSITION
+        done = _set_completed(record, command)._replace(not_before=None)
+        return log_event(done, now_us, "completed", command.detail)
+    record = set_waits_for(record, record.waits_for, command.not_before)
+    if command.continuation == b"cancelled":
+        return _cancel(record, command, now_us, policy)
+    return _dead_letter(record, now_us, command.continuation.decode(), command.detail)
 
 
 def _progress(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
@@ -357,6 +394,7 @@ _RULES: dict[Operation, Callable[[RecordFields, Command, int, Policy], RecordFie
     Operation.LINK: _link,
     Operation.RESET: _reset,
     Operation.RECLAIM: _reclaim,
+    Operation.RECORD_OUTCOME: _record_outcome,
 }
 
 
@@ -428,16 +466,28 @@ def _set_backoff(record: RecordFields, now_us: int, policy: Policy) -> RecordFie
 
 
 def _dead_letter(record: RecordFields, now_us: int, reason: str, detail: str | None) -> RecordFields:
-    return log_event(_set_dead(record, reason), now_us, "dead", detail)
+    return log_event(_set_dead(record, now_us, reason), now_us, "dead", detail)
 
 
-def _set_dead(record: RecordFields, reason: str) -> RecordFields:
-    return _clear_lease(record, JobState.DEAD)._replace(not_before=None, held_not_before=None, dead_reason=reason)
+def _set_dead(record: RecordFields, now_us: int, reason: str) -> RecordFields:
+    """A job that has never run keeps its due time for a retry. Any other job's is only a backoff or a pause."""
+    due_us = record.not_before if record.waits_for is None else record.held_not_before
+    kept_us = _if_later(due_us, now_us) if record.lease_generation == 0 else None
+    return _clear_lease(record, JobState.DEAD)._replace(not_before=kept_us, held_not_before=None, dead_reason=reason)
+
+
+def _if_later(at_us: int | None, now_us: int) -> int | None:
+    return at_us if at_us is not None and at_us > now_us else None
+
+
+def _give_way(record: RecordFields, now_us: int) -> RecordFields:
+    """Cancel a replaced job instead of running it again, which could overwrite the newer job's work."""
+    return _terminate(record, now_us, "cancelled", f"{REPLACED_PREFIX}{record.replaced_by}")
 
 
 def _terminate(record: RecordFields, now_us: int, reason: str, detail: str | None) -> RecordFields:
     """Mark a job dead for CANCEL or EXPIRE. The event is named after the reason, and late completion is disabled."""
-    return log_event(_set_dead(record, reason)._replace(reaped_worker_id=None), now_us, reason, detail)
+    return log_event(_set_dead(record, now_us, reason)._replace(reaped_worker_id=None), now_us, reason, detail)
 
 
 def _dead_reason_for(record: RecordFields, has_crashed: bool, policy: Policy) -> str | None:

@@ -41,8 +41,8 @@ def record_violations(job: JobRecord, config: QueueConfig) -> list[str]:
         "a poison job always crashed or reached max_crashes": (
             job.dead_reason != "poison" or job.crashes == job.attempts or at_crash_limit
         ),
-        "a job never leased is pending or was ended early": (
-            job.lease_generation > 0 or job.state == PENDING or died_early
+        "a job never leased is pending, was ended early or has a recorded outcome": (
+            job.lease_generation > 0 or job.state == PENDING or died_early or (completed and not job.attempts)
         ),
         "the first event is `enqueued`": job.events[0].transition == "enqueued",
         "events are in time order": times == sorted(times),

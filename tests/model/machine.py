@@ -145,7 +145,7 @@ class Machine:
         newest_us = max((job.created_at for job in self.jobs.values()), default=0)
         if self._engine.capabilities.durable:
             self._engine = getattr(self._engines, how, self._engines.reopen)(self._engine)
-            if not hasattr(self._engine, "database"):  # only PostgreSQL stores turns
+            if not self._engine.capabilities.has_database:  # only PostgreSQL stores turns
                 self._memory._round_robin._turns.clear()
         assert self._engine.last_seen_us() >= newest_us, "the restored clock is behind the newest job"
         # A restart forgets timestamps at which nothing was stored, including those used up by a rejected call, so

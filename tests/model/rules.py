@@ -17,6 +17,7 @@ from telha_queue.config import WAKE_KIND
 from telha_queue.job import Failure
 from telha_queue.limits import Limit
 from tests.model.machine import FAMILIES, SCOPES, Machine
+from tests.stats_checks import as_prefixes
 
 ACME = SCOPES[1]
 SCOPES_OR_ALL = (None, *SCOPES)
@@ -175,6 +176,13 @@ def enqueue_many(machine, draw):
 @rule(2, max_transitions=None)
 def enqueue_chained(machine, draw):
     machine.call("enqueue_chained", draw.lease(), draw.several(draw.spec, 2, least=1))
+
+
+@rule(2, max_transitions=None)
+def record_outcome(machine, draw):
+    job = draw.choice([*machine.jobs.values(), draw.lease()])
+    outcome = draw.choice(({"result": draw.choice(RESULTS)}, {"dead_reason": "cancelled", "detail": "elsewhere"}))
+    machine.call(transaction, [("record_outcome", (job.scope, job.job_id), outcome)])
 
 
 @rule(5, max_transitions=None)
@@ -659,7 +667,7 @@ def free_slot(machine, draw):
 @rule(10, "limits", max_transitions=0)
 def read_ready(machine, draw):
     scope, kinds = draw.choice((None, *SCOPES_OR_ALL)), draw.choice(KIND_FILTERS)
-    jobs = machine.call("list", scope, kinds=kinds, ready=True, limit=1000)
+    jobs = machine.call("list", scope, kinds=as_prefixes(kinds), ready=True, limit=1000)
     assert {job.job_id for job in jobs} == set(machine.ready_ids(scope, kinds)), "the wrong jobs are ready"
     assert machine.call("ready_count", scope, kinds) == len(jobs), "the ready count differs from the list"
     after = draw.job() if draw.flag() else None

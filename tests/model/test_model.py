@@ -31,14 +31,15 @@ STEPS_PER_EXAMPLE = {
 }
 
 
+@pytest.mark.quick
 @pytest.mark.timeout(300)
 @pytest.mark.parametrize("profile", driver.PROFILES)
-@pytest.mark.matrix(keep=["rocks-full", "rocks-joins", "rocks-limits", "rocks-fair", "rocks-budgets", "served-full"])
 def test_engine_matches_reference(engines, profile):
     _, failure = driver.explore(engines, profile, SEED, EXAMPLES * STEPS_PER_EXAMPLE[profile] // engines.slowdown)
     assert failure is None, failure
 
 
+@pytest.mark.quick
 def test_oracle_ignores_a_time_that_no_queue_has_read(engines):
     with closing(Machine(engines, driver.CONFIG, all_features=False)) as machine:
         machine.call("finish_many", [], n=0)
@@ -48,7 +49,6 @@ def test_oracle_ignores_a_time_that_no_queue_has_read(engines):
         assert machine.ready_ids(ACME, None) == machine.call("lease_many", ACME, n=1, worker_id="w") == []
 
 
-@pytest.mark.matrix
 def test_closed_machine_is_freed(engines):
     with closing(Machine(engines, driver.CONFIG, all_features=False)) as machine:
         machine.call("enqueue", ACME, "a")
@@ -59,6 +59,7 @@ def test_closed_machine_is_freed(engines):
     assert reference() is None
 
 
+@pytest.mark.quick
 def test_every_rule_belongs_to_a_profile():
     groups = {group for profile in driver.PROFILES.values() for group in profile.groups}
     assert {rule.group for rule in RULES.values()} == groups

@@ -47,28 +47,23 @@ def test_fuzz_target_compiles():
 
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("scenario", ["job_table", "window"])
-@pytest.mark.matrix
 def test_matches_reference_model(program, scenario, seed):
     run(program(CHECKS, "address,undefined"), scenario, seed)
 
 
 @pytest.mark.parametrize("threads", [1, 2, 8])
-@pytest.mark.matrix
 def test_write_turns_are_exclusive(program, threads):
     run(program(CHECKS, "thread"), "turns", threads)
 
 
-@pytest.mark.matrix
 def test_oldest_ready_does_not_rescan(program):
     run(program(CHECKS, "address,undefined"), "age", 300)
 
 
-@pytest.mark.matrix
 def test_write_turns_shutdown_releases_waiters(program):
     run(program(CHECKS, "thread"), "end", 100)
 
 
-@pytest.mark.matrix
 def test_no_double_lease_or_lost_wakeup(program):
     run(program(RACES, "thread"), 1, 20)
 
@@ -77,14 +72,12 @@ def test_no_double_lease_or_lost_wakeup(program):
     ("bug", "message"),
     [("skip-wakeups", "a wakeup was lost"), ("ignore-locks", "a job was leased twice")],
 )
-@pytest.mark.matrix
 def test_races_detects_injected_bug(program, bug, message):
     result = execute(program(RACES, "thread"), 1, 200, bug)
     assert result.returncode == 1
     assert message in result.stderr
 
 
-@pytest.mark.matrix
 def test_recount_includes_each_concurrent_write_once(program):
     run(program(COUNTS, "thread"), 30)
     result = execute(program(COUNTS, "thread"), 1000, "skip-barrier")
@@ -94,22 +87,18 @@ def test_recount_includes_each_concurrent_write_once(program):
 
 @pytest.mark.parametrize("scenario", [("holds", 1), ("holds", 6), ("closes", 200), ("bounds", 1), ("bounds", 2)])
 @pytest.mark.parametrize("sanitizer", ["thread", "address,undefined"])
-@pytest.mark.matrix
 def test_keeper_reports_each_hold_once_and_closes_cleanly(program, sanitizer, scenario):
     run(program(KEEPER, sanitizer), *scenario)
 
 
-@pytest.mark.matrix
 def test_blocked_checkpoint_is_woken(program):
     run(program(NATIVE / "wakeup.cc", "thread"))
 
 
-@pytest.mark.matrix
 def test_row_pools_are_bounded_and_thread_safe(program):
     run(program(NATIVE / "rows.cc", "thread"))
 
 
-@pytest.mark.matrix
 def test_enqueue_beyond_retention_grant_is_delayed(program):
     run(program(NATIVE / "throttle.cc", "thread"))
 

@@ -18,8 +18,8 @@ REPLACED_PREFIX = "replaced by "
 
 
 def comparable_fields(job: JobRecord) -> RecordFields:
-    """Return the stored fields except `has_dependents`, which changes without an event."""
-    return decode(job.value)._replace(has_dependents=None)
+    """Return the stored fields except `has_dependents` and `replaced_by`, which change without an event."""
+    return decode(job.value)._replace(has_dependents=None, replaced_by=None)
 
 
 def trail(job: JobRecord) -> list[str]:
@@ -40,7 +40,8 @@ def trail_with_replacements(job: JobRecord) -> list[str]:
 def replacements_of(job: JobRecord) -> set[bytes]:
     """Return the ids of the jobs that replaced this one."""
     details = [event.detail for event in job.events if event.detail and event.detail.startswith(REPLACED_PREFIX)]
-    return {UUID(detail.removeprefix(REPLACED_PREFIX)).bytes for detail in details}
+    ids = {UUID(detail.removeprefix(REPLACED_PREFIX)).bytes for detail in details}
+    return ids if job.replaced_by is None else ids | {job.replaced_by.bytes}
 
 
 class Ledger:
@@ -111,6 +112,7 @@ class Ledger:
             record = acknowledged[newest]
             assert record.key == job.key
             assert comparable_fields(record) == comparable_fields(job)
+            assert record.replaced_by in (None, job.replaced_by)
         return trail_with_replacements(job)[newest:]
 
     def _check_phantom_events(self, unacknowledged: Counter[str]) -> None:

@@ -96,6 +96,7 @@ def operations(queue: Queue, lease: JobRecord) -> dict[str, Callable[[], object]
         "keeper": lambda: queue.keeper(),
         "flush": lambda: queue.flush(),
         "reopen": lambda: queue.reopen(),
+        "erase": lambda: queue.erase(lease.scope, dry_run=True),
         "fsck": lambda: queue.fsck(repair=True),
         "snapshot": lambda: snapshot(queue),
         "payload": lambda: lease.payload,

@@ -22,7 +22,6 @@ def make_dead_job(queue, scope=ACME, **kwargs):
     return queue.fail(queue.lease_next(scope, worker_id="w"), "boom", retryable=False)
 
 
-@pytest.mark.matrix
 def test_created_at_is_monotonic_after_purge_kill_and_clock_step_back(start_child, path):
     program = """
 from telha_queue.testing import ManualClock
@@ -46,6 +45,7 @@ os.kill(os.getpid(), signal.SIGKILL)
         assert queue.fsck() == FsckReport(0, {}, {})
 
 
+@pytest.mark.quick
 def test_archived_job_survives_restart(path, clock):
     with Queue.open(path, RETENTION_CONFIG, clock) as queue:
         job = make_dead_job(queue, idempotency_key="k")
@@ -80,6 +80,7 @@ def test_restored_archived_job_is_leased_above_generation_floor(path, clock, tmp
     assert copy.complete(lease).state == JobState.COMPLETED
 
 
+@pytest.mark.quick
 def test_fsck_covers_archived_jobs_and_their_index_rows(path, clock):
     with Queue.open(path, RETENTION_CONFIG, clock) as queue:
         jobs = [
@@ -96,6 +97,7 @@ def test_fsck_covers_archived_jobs_and_their_index_rows(path, clock):
         assert queue.fsck(repair=True) == FsckReport(3, {}, {})
 
 
+@pytest.mark.quick
 def test_retention_pass_is_bounded_and_resumes(path, clock):
     with Queue.open(path, RETENTION_CONFIG, clock) as queue:
         for number in range(0, 5500, 500):
@@ -114,7 +116,6 @@ def test_retention_pass_is_bounded_and_resumes(path, clock):
         assert queue.fsck() == FsckReport(0, {}, {})
 
 
-@pytest.mark.matrix
 def test_reaper_continues_after_pass_that_finds_nothing_due(path, clock):
     with Queue.open(path, RETENTION_CONFIG.replace(reaper_interval_secs=3600), clock) as queue:
         first_scope, last_scope = sorted((ACME, GLOBEX), key=lambda scope: scope.key)
@@ -129,6 +130,7 @@ def test_reaper_continues_after_pass_that_finds_nothing_due(path, clock):
         assert not queue._engine.is_retention_behind()
 
 
+@pytest.mark.quick
 def test_retention_skips_recent_jobs_between_due_ones(path, clock):
     with Queue.open(path, RETENTION_CONFIG, clock) as queue:
         queue.enqueue_many(ACME, [JobSpec("x")] * 9)
@@ -141,7 +143,6 @@ def test_retention_skips_recent_jobs_between_due_ones(path, clock):
         assert (queue.list(archived=True), queue.list()) == (due_jobs, recent_jobs)
 
 
-@pytest.mark.matrix
 def test_purge_leaves_corrupt_row(path, clock, ldb):
     with Queue.open(path, RETENTION_CONFIG, clock) as queue:
         first, second = make_dead_job(queue), make_dead_job(queue)

@@ -45,6 +45,7 @@ def test_rejected_batches_take_no_room_from_concurrent_producers(queue):
     assert len(queue.list(limit=1000)) == 500
 
 
+@pytest.mark.quick
 def test_concurrent_replacements_fit_in_a_full_backlog(queue):
     in_threads(lambda i: queue.enqueue(ACME, "work", group="a", unique=Unique(str(i % 3), on_conflict="replace")), 60)
     assert queue.ready_count() == 3

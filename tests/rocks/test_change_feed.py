@@ -14,6 +14,7 @@ from telha_queue.errors import ChangesLost, CorruptRecord
 ACME = Scope.named("acme")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("durability", ["group", "os"])
 def test_delivered_changes_survive_power_failure(path, durability):
     with Queue.open(path, QueueConfig(durability=durability, group_sync_ms=60_000)) as queue:
@@ -31,6 +32,7 @@ def test_delivered_changes_survive_power_failure(path, durability):
         assert [change.kind for change in queue.changes(page.after).changes] == ["b"]
 
 
+@pytest.mark.quick
 def test_restored_queue_rejects_cursors_of_original(path):
     with Queue.open(path, QueueConfig(durability="os")) as queue:
         after = queue.keep_changes()
@@ -51,7 +53,6 @@ def test_restored_queue_rejects_cursors_of_original(path):
 @pytest.mark.parametrize(
     ("offset", "byte"), [(1, None), (57, None), (60, None), (8, b"\5"), (58, b"\xff"), (61, b"\xff")]
 )
-@pytest.mark.matrix
 def test_corrupt_change_is_reported_and_can_be_skipped(path, ldb, offset, byte):
     with Queue.open(path, QueueConfig(durability="os")) as queue:
         after = queue.keep_changes()

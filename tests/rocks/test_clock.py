@@ -29,7 +29,6 @@ MALFORMED_IDS = {
 
 
 @pytest.mark.parametrize("back_secs", [0, 0.000001, 1, HOUR_SECS, DAY_SECS, 10 * 365 * DAY_SECS])
-@pytest.mark.matrix(keep=["3600"])
 def test_created_at_increases_across_restarts_when_clock_steps_back(path, back_secs):
     clock = ManualClock()
     created, ids = [], []
@@ -45,7 +44,6 @@ def test_created_at_increases_across_restarts_when_clock_steps_back(path, back_s
         assert [queue.lease_next_any(worker_id="w").job_id for _ in ids] == ids
 
 
-@pytest.mark.matrix
 def test_created_at_increases_across_kills_when_clock_steps_back(start_child, path):
     program = """
 from telha_queue.testing import ManualClock
@@ -62,6 +60,7 @@ os.kill(os.getpid(), signal.SIGKILL)
     assert created == sorted(set(created))
 
 
+@pytest.mark.quick
 def test_clock_step_survives_a_kill(start_child, path):
     program = """
 queue = Queue.open(PATH, OS_CONFIG)
@@ -81,6 +80,7 @@ def stored_clock_us(queue):
     return int.from_bytes(queue._engine.scan_rows(0, b"clock", b"", 1, 100)[0][1])
 
 
+@pytest.mark.quick
 def test_clock_step_that_was_not_stored_can_be_retried(path):
     with Queue.open(path, OS_CONFIG, ManualClock()) as queue:
         with patch.object(queue._engine, "save_clock", side_effect=StorageFull("full")), pytest.raises(StorageFull):
@@ -90,7 +90,6 @@ def test_clock_step_that_was_not_stored_can_be_retried(path):
         assert stored_clock_us(queue) == START_US + HOUR_US
 
 
-@pytest.mark.matrix
 def test_concurrent_purges_do_not_overwrite_a_clock_step(path, run_concurrently):
     has_finished = threading.Event()
 
@@ -111,7 +110,6 @@ def test_concurrent_purges_do_not_overwrite_a_clock_step(path, run_concurrently)
         run_concurrently(step, purge, purge, purge)
 
 
-@pytest.mark.matrix
 def test_restart_with_extreme_clock_values(path):
     for at_us in (0, 2**63 - 1, START_US, 0):
         clock = ManualClock(at_us)
@@ -142,6 +140,7 @@ def test_lease_deadlines_survive_restart(path, stepped_back):
                 queue.complete(lease)
 
 
+@pytest.mark.quick
 def test_clock_does_not_regress_after_clean_close(path):
     clock = ManualClock()
     with Queue.open(path, NO_BACKOFF_CONFIG, clock) as queue:
@@ -165,7 +164,6 @@ def test_not_before_survives_restart(path):
             assert (queue.lease_next(ACME, worker_id="w") is not None) == is_ready
 
 
-@pytest.mark.matrix
 def test_lease_generation_continues_across_restarts(path):
     clock = ManualClock()
     with Queue.open(path, NO_BACKOFF_CONFIG, clock) as queue:
@@ -189,7 +187,6 @@ def populate(path, clock):
 
 
 @pytest.mark.parametrize("row", [b"", b"short", bytes(41), b"\xff" * 41, bytes(42)], ids=len)
-@pytest.mark.matrix
 def test_clock_is_recovered_from_key_of_corrupt_last_id_row(path, clock, ldb, row):
     jobs = populate(path, clock)
     ldb.put("ids", jobs[-1].job_id.bytes, row)
@@ -213,7 +210,6 @@ def test_malformed_id_key_does_not_advance_clock(path, clock, ldb, key):
     assert key in ldb.rows("ids")
 
 
-@pytest.mark.matrix
 def test_future_id_advances_clock_only_if_its_row_matches(path, clock, ldb):
     jobs = populate(path, clock)
     later_us = 4_000_000_000_000_000
@@ -235,7 +231,6 @@ def test_corrupt_clock_row_is_ignored_and_rewritten(path, clock, ldb, row):
     assert int.from_bytes(ldb.rows("default")[b"clock"], "big") == jobs[-1].created_at + 1
 
 
-@pytest.mark.matrix
 def test_store_with_only_corrupt_id_rows_is_not_treated_as_new(path, clock, ldb):
     jobs = populate(path, clock)
     for job in jobs:

@@ -43,6 +43,7 @@ def test_operation_after_close_raises_store_closed(queue, lease, operation):
         operations(queue, lease)[operation]()
 
 
+@pytest.mark.quick
 def test_loaded_record_fields_are_readable_after_close(queue):
     queue.enqueue(ACME, "small", b"small")
     small = queue.lease_next(ACME, worker_id="w")
@@ -54,6 +55,7 @@ def test_loaded_record_fields_are_readable_after_close(queue):
     assert [event.transition for event in small.events] == ["enqueued", "leased"]
 
 
+@pytest.mark.quick
 def test_close_is_idempotent(queue):
     queue.close()
     queue.close()
@@ -61,6 +63,7 @@ def test_close_is_idempotent(queue):
         pass
 
 
+@pytest.mark.quick
 def test_reaper_started_after_close_exits(queue):
     queue.close()
     reaper = queue.start_reaper()
@@ -69,7 +72,6 @@ def test_reaper_started_after_close_exits(queue):
 
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
-@pytest.mark.matrix
 def test_close_raises_only_store_closed_in_active_threads(path, run_concurrently, durability):
     for n in range(5):
         queue = Queue.open(path.with_name(f"queue{n}"), QueueConfig(durability=durability, memtable_bytes=65536))
@@ -161,7 +163,6 @@ def test_concurrent_close_with_running_reaper(path, run_concurrently):
             queue.counts()
 
 
-@pytest.mark.matrix
 @pytest.mark.linux(tool="/proc")
 def test_close_does_not_wait_for_group_sync_interval(run_child):
     program = """
@@ -179,7 +180,6 @@ for n in range(50):
     run_child(program)
 
 
-@pytest.mark.matrix
 def test_garbage_collected_queue_unlocks_directory(path):
     for n in range(5):
         queue = Queue.open(path, OS_CONFIG)
@@ -230,6 +230,7 @@ for operation in operations:
     run_child(program)
 
 
+@pytest.mark.quick
 def test_state_is_unchanged_by_repeated_reopen(path, clock, rows):
     queue = Queue.open(path, OS_CONFIG, clock)
     for n in range(60):

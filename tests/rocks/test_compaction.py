@@ -263,7 +263,6 @@ def test_purging_returns_space_on_a_nearly_full_disk(path, fill_disk, config, du
         assert queue.failure is None
 
 
-@pytest.mark.matrix
 @pytest.mark.linux(tool="mount")
 def test_compaction_without_room_fails_no_write_and_is_repeated(path, fill_disk):
     with Queue.open(path / "queue", DEFAULT_BUFFERS) as queue:
@@ -281,7 +280,6 @@ def test_compaction_without_room_fails_no_write_and_is_repeated(path, fill_disk)
         reap_until(queue, lambda: sst_bytes(queue, "payloads") + sst_bytes(queue, "results") < 220 * DOCUMENT_BYTES)
 
 
-@pytest.mark.matrix
 @pytest.mark.linux(tool="mount")
 def test_range_without_room_does_not_hold_up_the_others(path, fill_disk):
     with Queue.open(path / "queue", DEFAULT_BUFFERS) as queue:
@@ -318,6 +316,7 @@ def test_compaction_that_writes_cause_may_take_most_of_the_free_space(path, fill
         assert queue.failure is None
 
 
+@pytest.mark.quick
 @pytest.mark.linux(tool="mount")
 def test_purging_returns_space_on_a_file_system_that_reports_no_size(path):
     if not mounts.can_mount():

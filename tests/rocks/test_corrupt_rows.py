@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from telha_queue._internal._facade import token
 from telha_queue.config import QueueConfig
-from telha_queue.engines.separate_calls import finish_separately
 from telha_queue.errors import CorruptionError, CorruptRecord, UnsupportedVersion
 from telha_queue.job import JobState, Lease
 from telha_queue.queue import Queue
@@ -66,7 +64,6 @@ def assert_row_unchanged(ldb, jobs, corrupt):
 
 
 @pytest.mark.parametrize("corrupt", CORRUPTIONS.values(), ids=CORRUPTIONS)
-@pytest.mark.matrix(keep=["wrong state"])
 def test_lease_skips_corrupt_row(open_corrupted, ldb, corrupt):
     jobs, queue = open_corrupted(corrupt)
     assert queue.lease_next(ACME, worker_id="w").job_id == jobs[1].job_id
@@ -79,7 +76,6 @@ def test_lease_skips_corrupt_row(open_corrupted, ldb, corrupt):
 
 
 @pytest.mark.parametrize("corrupt", CORRUPTIONS.values(), ids=CORRUPTIONS)
-@pytest.mark.matrix(keep=["unknown version", "wrong state"])
 def test_lookup_raises_and_list_skips_corrupt_row(open_corrupted, ldb, corrupt):
     jobs, queue = open_corrupted(corrupt)
     job_id = jobs[0].job_id
@@ -97,7 +93,6 @@ def test_lookup_raises_and_list_skips_corrupt_row(open_corrupted, ldb, corrupt):
 
 
 @pytest.mark.parametrize("corrupt", CORRUPTIONS.values(), ids=CORRUPTIONS)
-@pytest.mark.matrix(keep=["unknown version", "wrong state"])
 def test_reaper_counts_corrupt_lease_and_reaps_others(open_corrupted, ldb, clock, corrupt):
     jobs, queue = open_corrupted(corrupt, JobState.LEASED)
     clock.advance(secs=3600)
@@ -123,7 +118,6 @@ def test_reaper_counts_corrupt_lease_and_reaps_others(open_corrupted, ldb, clock
 
 
 @pytest.mark.parametrize("corrupt", CORRUPTIONS.values(), ids=CORRUPTIONS)
-@pytest.mark.matrix(keep=["unknown version", "wrong state"])
 def test_batch_and_blocking_operations_handle_corrupt_row(open_corrupted, ldb, clock, corrupt):
     jobs, queue = open_corrupted(corrupt)
     lease = queue.lease_next(ACME, worker_id="w")
@@ -137,7 +131,6 @@ def test_batch_and_blocking_operations_handle_corrupt_row(open_corrupted, ldb, c
         queue.complete_many([stale]),
         queue.fail_many([(stale, "e")]),
         queue.finish_many([stale], [b"r"], n=1, worker_id="w")[0],
-        finish_separately(queue._engine, [token(stale)] * 2, [b"r"] * 2, [], False, 0, None, clock())[0][1:],
     ):
         assert [type(outcome) for outcome in outcomes] in ([CorruptRecord], [UnsupportedVersion])
     for call in (
@@ -159,7 +152,6 @@ def test_batch_and_blocking_operations_handle_corrupt_row(open_corrupted, ldb, c
 
 @pytest.mark.parametrize("state", [JobState.PENDING, JobState.LEASED, JobState.COMPLETED, 3, JobState.DEAD, 9, 255])
 @pytest.mark.parametrize("size", [1, 32, 33, 57, 59, 200])
-@pytest.mark.matrix(keep=["57-pending"])
 def test_job_key_of_wrong_length_is_ignored(path, clock, ldb, state, size):
     with Queue.open(path, OS_CONFIG, clock) as queue:
         jobs = [queue.enqueue(ACME, "x") for _ in range(3)]
@@ -177,7 +169,6 @@ def test_job_key_of_wrong_length_is_ignored(path, clock, ldb, state, size):
 
 
 @pytest.mark.parametrize("version", [b"2", b"", b"10", b"one"])
-@pytest.mark.matrix(keep=["10"])
 def test_open_rejects_unknown_format_without_writing(path, clock, ldb, version):
     with Queue.open(path, OS_CONFIG, clock) as queue:
         queue.enqueue(ACME, "x")
@@ -197,7 +188,6 @@ def test_open_rejects_unknown_format_without_writing(path, clock, ldb, version):
 @pytest.mark.parametrize(
     "name", [b"", b"\xff\xfe", b"ac\xedme", b"acme\0", b"\x1b[2J", b"globex", b"x" * 256, b"x" * 50_000]
 )
-@pytest.mark.matrix
 def test_corrupt_scope_name_is_hidden_and_repaired_by_enqueue(path, clock, ldb, name):
     row = b"scope:" + ACME.key
     with Queue.open(path, OS_CONFIG, clock) as queue:
@@ -211,7 +201,6 @@ def test_corrupt_scope_name_is_hidden_and_repaired_by_enqueue(path, clock, ldb, 
 
 
 @pytest.mark.parametrize("has_ids", [True, False])
-@pytest.mark.matrix
 def test_open_rejects_store_without_format_row(path, clock, ldb, has_ids):
     with Queue.open(path, OS_CONFIG, clock) as queue:
         job = queue.enqueue(ACME, "x")

@@ -47,7 +47,6 @@ def snapshot(tmpfs_path) -> Path:
     ("corrupt", "new_size"), [*((truncate, new_size) for new_size in TRUNCATED_SIZES), (remove, 0), (overwrite, 0)]
 )
 @pytest.mark.parametrize("name", ["CURRENT", "MANIFEST-*", "*.sst"])
-@pytest.mark.matrix(keep=["*.sst-remove-0"])
 def test_restore_rejects_missing_truncated_or_overwritten_file(snapshot, name, corrupt, new_size):
     for file in sorted(snapshot.glob(name)):
         original = file.read_bytes()
@@ -61,6 +60,7 @@ def test_restore_rejects_missing_truncated_or_overwritten_file(snapshot, name, c
     assert restore(snapshot, snapshot.with_name("restored")).jobs == 300
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("corrupt", "new_size"), [(truncate, 0), (truncate, 1), (truncate, 0.3), (remove, 0), (overwrite, 0)]
 )
@@ -72,7 +72,6 @@ def test_restore_rejects_missing_or_corrupt_sync_mark(snapshot, corrupt, new_siz
 
 
 @pytest.mark.parametrize("slot", [0, 1])
-@pytest.mark.matrix
 def test_either_sync_mark_slot_is_sufficient(snapshot, slot):
     mark = bytearray((snapshot / "telha.mark").read_bytes())
     mark[slot * 4096 : slot * 4096 + 4096] = b"?" * 4096
@@ -90,6 +89,7 @@ def assert_label_rejected(snapshot: Path, text: bytes) -> None:
     assert sorted(os.listdir(snapshot.parent)) == ["queue", "snapshot"]
 
 
+@pytest.mark.quick
 def test_restore_rejects_any_change_to_label(snapshot):
     text = (snapshot / "telha.snapshot").read_bytes()
     lines, _, crc = text.partition(b"crc32c ")
@@ -133,7 +133,6 @@ def replace_with_fifo(file: Path) -> None:
 
 @pytest.mark.parametrize("corrupt", [replace_with_symlink, replace_with_directory, replace_with_fifo])
 @pytest.mark.parametrize("name", ["telha.mark", "telha.snapshot", "CURRENT", "MANIFEST-*", "*.sst", "OPTIONS-*"])
-@pytest.mark.matrix(keep=["*.sst-*"])
 def test_restore_rejects_non_regular_file(snapshot, name, corrupt):
     file = next(snapshot.glob(name))
     corrupt(file)
@@ -166,6 +165,7 @@ def test_sync_mark_covers_entire_wal_and_manifest(snapshot):
     assert mark.sequence > 300
 
 
+@pytest.mark.quick
 def test_sync_mark_is_written_after_all_files_are_synced(tmpfs_path, monkeypatch):
     from telha_queue.engines.rocks import snapshots
 
@@ -190,6 +190,7 @@ def test_open_enforces_sync_mark_of_snapshot(snapshot):
         Queue.open(snapshot, SMALL_MEMTABLE_CONFIG)
 
 
+@pytest.mark.quick
 def test_generation_floor_survives_wal_loss(snapshot):
     restored = snapshot.with_name("restored")
     report = restore(snapshot, restored)
@@ -205,7 +206,6 @@ def test_generation_floor_survives_wal_loss(snapshot):
         assert queue.lease_next(ACME, worker_id="w").lease_generation >= report.generation_floor
 
 
-@pytest.mark.matrix
 def test_sync_mark_covers_restored_queue(snapshot):
     restored = snapshot.with_name("restored")
     restore(snapshot, restored)

@@ -55,6 +55,7 @@ def test_clean_close_persists_counts(open_engine):
         assert_stats_match(queue)
 
 
+@pytest.mark.quick
 def test_counts_are_rebuilt_after_unclean_shutdown(open_engine, path):
     engine, queue = open_engine()
     queue.enqueue_many(ACME, [JobSpec("a")] * 5)
@@ -161,6 +162,7 @@ def test_oldest_ready_scans_delayed_jobs_once(open_engine, ldb):
     assert engine.corrupt_rows == corrupt_rows
 
 
+@pytest.mark.quick
 def test_oldest_ready_with_more_priority_bands_than_cache_entries(path):
     with Queue.open(path, CONFIG._replace(window_jobs=16)) as queue:
         scopes = [Scope.named(f"tenant {n}") for n in range(30)]
@@ -196,7 +198,6 @@ def test_oldest_ready_uses_clock_when_created_at_runs_ahead(path):
 
 
 @pytest.mark.timeout(60 + 10 * CYCLES)
-@pytest.mark.matrix
 def test_counts_match_scan_after_random_operations_and_kills(path, run_and_kill):
     rng = random.Random(SEED)
     for cycle in range(CYCLES):

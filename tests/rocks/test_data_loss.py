@@ -95,7 +95,6 @@ CORRUPTIONS = [
 
 @pytest.mark.parametrize("populate", [populate_and_close, populate_and_kill])
 @pytest.mark.parametrize(("pattern", "corrupt"), CORRUPTIONS)
-@pytest.mark.matrix(keep=["*_kill"])
 def test_file_corruption_fails_every_open(path, run_child, rng, pattern, corrupt, populate):
     populate(path, run_child)
     for case in range(CASES):
@@ -112,6 +111,7 @@ def test_file_corruption_fails_every_open(path, run_child, rng, pattern, corrupt
         assert sum(queue.counts().values()) == JOBS
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("corrupt", [truncate, flip_bit, delete])
 def test_point_in_time_recovery_opens_and_reports_loss(path, run_child, rng, corrupt):
     populate_and_close(path, run_child)
@@ -132,6 +132,7 @@ def test_point_in_time_recovery_opens_and_reports_loss(path, run_child, rng, cor
         assert sum(queue.counts().values()) == JOBS - lost_jobs + 1
 
 
+@pytest.mark.quick
 def test_corruption_error_reports_lost_row_count(path, run_child):
     populate_and_close(path, run_child)
     [wal] = path.glob("*.log")
@@ -153,7 +154,6 @@ def test_recovery_of_intact_store_reports_nothing(path):
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.timeout(120)
-@pytest.mark.matrix(keep=["group"])
 def test_loss_of_unsynced_data_is_not_corruption(path, rng, run_and_kill, durability):
     """Simulate a power failure: keep the synced prefix of each file, and truncate or garble the rest.
 
@@ -182,7 +182,6 @@ def test_loss_of_unsynced_data_is_not_corruption(path, rng, run_and_kill, durabi
             assert all(queue.find(job.job_id) == job for job in jobs)
 
 
-@pytest.mark.matrix
 def test_bit_flip_after_sync_mark_is_detected_in_sync_mode(path, run_child, rng):
     mark, old_mark = path / "telha.mark", path.with_name("older.mark")
     run_child(

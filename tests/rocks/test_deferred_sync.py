@@ -176,6 +176,7 @@ def test_damage_is_a_torn_write_only_until_its_fsync_ends(queue, path, last_writ
             Queue.open(crashed)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("reopens", [False, True])
 def test_failed_fsync_acknowledges_nothing(run_with_disk_faults, reopens):
     program = f"""

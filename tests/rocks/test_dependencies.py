@@ -100,13 +100,11 @@ def verify_jobs(path):
     return jobs
 
 
-@pytest.mark.matrix
 def test_dependency_graph_is_enqueued_atomically(kill_at_each_call):
     sizes = {len(verify_jobs(path)) for path in kill_at_each_call(OPEN, ENQUEUE)}
     assert sizes == {0, 6}
 
 
-@pytest.mark.matrix
 def test_dependency_failure_reaches_all_dependents_after_kill(kill_at_each_call, ldb):
     interrupted_releases = 0
     for path in kill_at_each_call(OPEN + ENQUEUE + LEASE, FAIL_PERMANENTLY):
@@ -121,7 +119,6 @@ def test_dependency_failure_reaches_all_dependents_after_kill(kill_at_each_call,
     assert interrupted_releases
 
 
-@pytest.mark.matrix
 def test_dependency_completion_reaches_dependents_after_kill(kill_at_each_call, ldb):
     interrupted_releases = 0
     for path in kill_at_each_call(OPEN + ENQUEUE + LEASE + FAIL_PERMANENTLY + RETRY + LEASE, COMPLETE):
@@ -132,7 +129,6 @@ def test_dependency_completion_reaches_dependents_after_kill(kill_at_each_call, 
     assert interrupted_releases
 
 
-@pytest.mark.matrix
 def test_completion_reaches_wide_join_exactly_once_after_kill(kill_at_each_call):
     setup = """
 parents = queue.enqueue_many(ACME, [JobSpec("root"), *(JobSpec(f"page{i}") for i in range(19))])
@@ -175,7 +171,6 @@ def test_dependencies_survive_snapshot_and_restore(path, clock, tmp_path, open_r
     assert copy.lease_next(ACME, "blocked", worker_id="w").waits_for == ()
 
 
-@pytest.mark.matrix
 @pytest.mark.linux(tool="LD_PRELOAD")
 def test_complete_many_batches_release_of_dependents(tmp_path, start_child):
     root, trace_file = tmp_path / "root", tmp_path / "trace"
@@ -187,6 +182,7 @@ def test_complete_many_batches_release_of_dependents(tmp_path, start_child):
     assert trace.kinds(trace_file).count("sync") < PAGES / 2
 
 
+@pytest.mark.quick
 def test_blocked_job_does_not_wake_waiters(path):
     with Queue.open(path, QueueConfig(durability="os")) as queue:
         first, second = queue.enqueue_many(ACME, [JobSpec("page")] * 2)
@@ -200,7 +196,6 @@ def test_blocked_job_does_not_wake_waiters(path):
         assert ready_ticket() > ticket
 
 
-@pytest.mark.matrix
 def test_corrupt_dependency_does_not_block_other_pending_releases(path, ldb):
     with Queue.open(path, QueueConfig(durability="os")) as queue:
         pages = queue.enqueue_many(ACME, [JobSpec("page")] * 2)

@@ -79,7 +79,6 @@ WORKLOAD_KINDS = [f"early{n}" for n in range(30)] + [f"late{n}" for n in range(3
 OTHER_KINDS = [f"other{n}" for n in range(50)]
 
 
-@pytest.mark.matrix(keep=["sync"])
 def test_relative_path_survives_chdir(run_child, tmp_path, durability):
     run_child(
         WORKLOAD_PREAMBLE + "os.chdir(PATH)\nqueue = open_queue('jobs')\nos.chdir('/')\nrun_workload(queue)",
@@ -92,7 +91,6 @@ def test_relative_path_survives_chdir(run_child, tmp_path, durability):
 
 
 @pytest.mark.parametrize("redirection", ["chdir", "symlink"])
-@pytest.mark.matrix(keep=["sync-chdir", "os-symlink"])
 def test_queue_at_redirected_path_is_untouched(run_child, root, durability, redirection):
     before = read_files(root / "two" / "jobs")
     retarget_link = "os.unlink('current'), os.symlink('two', 'current')"
@@ -110,7 +108,6 @@ def test_queue_at_redirected_path_is_untouched(run_child, root, durability, redi
     assert stored_kinds(root / "two" / "jobs") == OTHER_KINDS
 
 
-@pytest.mark.matrix
 def test_queues_with_same_relative_path_are_independent(run_child, root, durability):
     run_child(
         WORKLOAD_PREAMBLE
@@ -133,7 +130,6 @@ os.kill(os.getpid(), signal.SIGKILL)
     assert stored_kinds(root / "two" / "jobs") == [*OTHER_KINDS, "more"]
 
 
-@pytest.mark.matrix(keep=["group"])
 def test_renamed_queue_keeps_working_and_frees_old_path(run_child, root, durability):
     queue, renamed = root / "jobs", root / "jobs.bad"
     with Queue.open(root / "two" / "jobs", SMALL_MEMTABLE_CONFIG) as other:
@@ -165,6 +161,7 @@ os.kill(os.getpid(), signal.SIGKILL)
     assert stored_kinds(renamed) == WORKLOAD_KINDS
 
 
+@pytest.mark.quick
 def test_deleted_queue_fails_without_touching_its_replacement(tmp_path):
     path = tmp_path / "jobs"
     queue = Queue.open(path, SMALL_MEMTABLE_CONFIG)
@@ -182,7 +179,6 @@ def test_deleted_queue_fails_without_touching_its_replacement(tmp_path):
     assert stored_kinds(path) == OTHER_KINDS
 
 
-@pytest.mark.matrix
 @pytest.mark.skipif("ASAN_OPTIONS" in os.environ, reason="the sanitizer needs /proc")
 def test_replacement_is_also_untouched_without_proc(tmp_path):
     python = ["unshare", "--mount", "sh", "-c", 'mount -t tmpfs none /proc && exec "$0" "$@"', sys.executable, "-c"]
@@ -197,6 +193,7 @@ def test_replacement_is_also_untouched_without_proc(tmp_path):
     subprocess.run([*python, program, __file__, test, tmp_path], check=True)
 
 
+@pytest.mark.quick
 def test_renamed_queue_stays_locked_and_rejects_nested_snapshot(tmp_path):
     with Queue.open(tmp_path / "jobs", SMALL_MEMTABLE_CONFIG) as queue:
         (tmp_path / "jobs").rename(tmp_path / "moved")
@@ -235,6 +232,7 @@ def test_queue_that_keeps_changing_places_with_another_reads_only_its_own_files(
     assert [(path / "telha.last-snapshot").exists() for path in (ours, other)] == [True, False]
 
 
+@pytest.mark.quick
 def test_errors_report_real_directory_path(tmp_path):
     with Queue.open(tmp_path / "jobs", SMALL_MEMTABLE_CONFIG) as queue:
         (tmp_path / "jobs").rename(tmp_path / "moved")

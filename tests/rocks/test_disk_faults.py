@@ -18,7 +18,6 @@ FAULTS = [
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.parametrize(("fault", "error_code"), FAULTS, ids=[f"{fault} {errno.errorcode[n]}" for fault, n in FAULTS])
-@pytest.mark.matrix(keep=["sync EIO-sync"])
 def test_disk_fault_fails_writes_allows_reads_and_recovers(run_with_disk_faults, fault, error_code, durability):
     run_with_disk_faults(
         """
@@ -69,6 +68,7 @@ with Queue.open(PATH) as queue:
     )
 
 
+@pytest.mark.quick
 def test_reopen_resumes_writes_and_keeps_owner_lock(run_with_disk_faults):
     run_with_disk_faults(
         """
@@ -129,8 +129,8 @@ queue.close()
     ) == ["unknown"]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
-@pytest.mark.matrix(keep=["sync"])
 def test_open_during_disk_fault_fails_without_data_loss(run_with_disk_faults, durability):
     run_with_disk_faults(
         """
@@ -153,7 +153,6 @@ for fault in ({"write": errno.ENOSPC}, {"write": errno.EIO}, {"sync": errno.EIO}
 
 
 @pytest.mark.parametrize("durability", ["group", "os"])
-@pytest.mark.matrix
 def test_fsync_concurrent_with_failed_write_does_not_crash(run_with_disk_faults, durability):
     run_with_disk_faults(
         """
@@ -187,7 +186,6 @@ with Queue.open(PATH) as queue:
     )
 
 
-@pytest.mark.matrix
 def test_lease_keeper_triggers_recovery_and_keeps_leases(run_with_disk_faults):
     run_with_disk_faults(
         """
@@ -212,7 +210,6 @@ queue.close()
 
 @pytest.mark.parametrize("error_code", [errno.EDQUOT, errno.ENOSPC], ids=errno.errorcode.get)
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
-@pytest.mark.matrix
 def test_later_errors_report_first_cause_until_recovery(run_with_disk_faults, error_code, durability):
     run_with_disk_faults(
         """
@@ -260,7 +257,6 @@ queue.close()
 
 @pytest.mark.parametrize("fault", ["write", "sync"])
 @pytest.mark.parametrize("writes", [1, 2])
-@pytest.mark.matrix(keep=["2-sync"])
 def test_failed_finish_many_is_reported_and_can_be_repeated(run_with_disk_faults, fault, writes):
     run_with_disk_faults(
         """

@@ -56,6 +56,7 @@ def test_job_key_layout(jobs, ldb, clock, scope, state):
     assert key == job.key
 
 
+@pytest.mark.quick
 def test_job_id_is_uuid7_of_created_at(jobs):
     for job in jobs.values():
         number = job.job_id.int
@@ -150,7 +151,6 @@ def test_empty_queue_stores_only_format_and_zero_clock(path, ldb):
     }  # fmt: skip
 
 
-@pytest.mark.matrix
 def test_transitions_change_only_state_and_priority_bytes_of_key(path, ldb, clock):
     keys = []
     for step in ("enqueue", "lease", "fail", "lease", "reap", "reschedule", "lease", "complete"):

@@ -84,7 +84,6 @@ def count_stored_jobs(path):
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.parametrize("exit_mode", EXIT_MODES)
-@pytest.mark.matrix(keep=["return-group", "exit inside with-group"])
 def test_exit_without_close_keeps_jobs(run_child, path, exit_mode, durability):
     line, code, stderr_suffix = EXIT_MODES[exit_mode]
     run_child(f"{OPEN}\n{line}", durability, code=code, stderr_suffix=stderr_suffix)
@@ -93,7 +92,6 @@ def test_exit_without_close_keeps_jobs(run_child, path, exit_mode, durability):
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.parametrize("exit_mode", ["return", "sys.exit", "exception", "exit inside with", "SIGTERM", "os._exit"])
-@pytest.mark.matrix
 def test_exit_with_active_daemon_threads_keeps_jobs(run_child, path, exit_mode, durability):
     line, code, _ = EXIT_MODES[exit_mode]
     print_count = "\nemit(sum(acknowledged) + 1)\n"
@@ -103,7 +101,6 @@ def test_exit_with_active_daemon_threads_keeps_jobs(run_child, path, exit_mode, 
 
 
 @pytest.mark.parametrize("exit_mode", ["return", "sys.exit", "exception", "exit inside with", "SIGTERM"])
-@pytest.mark.matrix
 def test_waiting_daemon_threads_do_not_block_exit(run_child, path, exit_mode):
     program = """
 for n in range(4):
@@ -117,7 +114,6 @@ for _ in range(4):
     assert count_stored_jobs(path) == 1
 
 
-@pytest.mark.matrix
 def test_exit_while_daemon_threads_open_and_close_queues(run_child):
     program = """
 opened = threading.Semaphore(0)
@@ -134,7 +130,6 @@ for _ in range(12):
     run_child(OPEN + program, stderr_suffix=None)
 
 
-@pytest.mark.matrix
 def test_exit_while_daemon_thread_is_in_close(run_child, path):
     program = """
 for _ in range(50):
@@ -150,7 +145,6 @@ closing.wait()
     assert count_stored_jobs(path) == 51
 
 
-@pytest.mark.matrix
 def test_exit_handler_closes_other_queues_after_close_error(run_child, path):
     program = """
 others = [Queue.open(f"{PATH}-{n}", OS_CONFIG) for n in range(8)]
@@ -195,7 +189,6 @@ except KeyboardInterrupt:
         assert queue.counts()[JobState.COMPLETED] == 1
 
 
-@pytest.mark.matrix
 def test_uncaught_sigint_exits_and_keeps_jobs(start_child, path):
     child = start_child(
         OPEN + WAITERS + "threading.Thread(target=lambda: (waiters.acquire(), emit('waiting'))).start()\n"
@@ -209,7 +202,6 @@ def test_uncaught_sigint_exits_and_keeps_jobs(start_child, path):
     assert count_stored_jobs(path) == 1
 
 
-@pytest.mark.matrix
 def test_wait_continues_after_signal_handler_returns(start_child):
     program = """
 signal.signal(signal.SIGUSR1, lambda *_: emit("handled"))
@@ -230,7 +222,6 @@ emit(leased.kind)
     assert (out, err, child.returncode) == ("late\n", "", 0)
 
 
-@pytest.mark.matrix
 def test_call_is_rejected_after_daemon_thread_dies_holding_write_turn(run_child, path):
     # At shutdown, Python terminates a daemon thread when it requests the GIL, so it never releases its write turn.
     program = """

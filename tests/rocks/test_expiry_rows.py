@@ -65,7 +65,6 @@ def test_retry_restores_or_removes_expiry_row(open_queue, ldb, clock):
     assert ldb.rows("expiries") == {}
 
 
-@pytest.mark.matrix
 def test_orphan_expiry_rows_are_removed_when_due(open_queue, ldb, clock):
     with open_queue() as queue:
         job, other = queue.enqueue(ACME, "x"), queue.enqueue(ACME, "x", expires_secs=10)
@@ -79,7 +78,6 @@ def test_orphan_expiry_rows_are_removed_when_due(open_queue, ldb, clock):
 
 
 @pytest.mark.parametrize("column_family", ["jobs", "ids"])
-@pytest.mark.matrix
 def test_corrupt_job_keeps_expiry_row_and_does_not_block_others(open_queue, ldb, clock, column_family):
     with open_queue() as queue:
         corrupt_job, intact_job = (queue.enqueue(ACME, "x", expires_secs=10) for _ in range(2))
@@ -101,6 +99,7 @@ def test_full_batch_of_leased_jobs_does_not_block_expiry(open_queue, clock):
         assert queue.reap_expired().expired == 0
 
 
+@pytest.mark.quick
 def test_reference_scan_skips_expired_jobs(open_queue, clock):
     with open_queue() as queue:
         queue.enqueue(ACME, "x", expires_secs=10)
@@ -110,7 +109,6 @@ def test_reference_scan_skips_expired_jobs(open_queue, clock):
         assert queue._engine.next_by_scan(ACME.key, None, clock() - 1).job_id != live_job.job_id
 
 
-@pytest.mark.matrix
 def test_job_requeued_by_restore_can_expire(open_queue, tmp_path, clock, open_restored):
     with open_queue() as queue:
         job = queue.enqueue(ACME, "x", expires_secs=10)

@@ -12,6 +12,7 @@ from tests.conftest import TIMEOUT_SECS
 ACME = Scope.named("acme")
 
 
+@pytest.mark.quick
 def test_batch_call_is_not_starved_by_single_job_calls(path, run_concurrently):
     with Queue.open(path, QueueConfig(durability="sync")) as queue:
         queue.enqueue_many(ACME, [JobSpec("x")] * 8)
@@ -45,7 +46,6 @@ def test_batch_call_is_not_starved_by_single_job_calls(path, run_concurrently):
         assert sorted(overtakes)[len(overtakes) // 2] <= 4 * len(leases)
 
 
-@pytest.mark.matrix
 @pytest.mark.linux(tool="/proc")
 def test_ready_window_memory_is_bounded_without_leasing(run_child, path):
     program = """

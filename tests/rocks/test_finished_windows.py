@@ -75,6 +75,7 @@ def test_saved_windows_are_ignored_after_a_crash(open_queue, path, tmp_path):
     assert (crashed.list(state=JobState.DEAD, newest=True, limit=1), engine.finished_scans()) == (later, 1)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("window_jobs", [1, 7, 300])
 def test_small_windows_match_a_scan_under_random_changes(open_queue, window_jobs):
     rng = Random(SEED)
@@ -93,7 +94,6 @@ def test_small_windows_match_a_scan_under_random_changes(open_queue, window_jobs
             engine, queue = open_queue()
 
 
-@pytest.mark.matrix
 def test_windows_filled_during_writes_miss_no_job(open_queue):
     engine, queue = open_queue()
     kill_jobs(queue, 1000)
@@ -122,7 +122,6 @@ def test_windows_filled_during_writes_miss_no_job(open_queue):
     ],
     ids=["newest", "counts", "counts_by_kind"],
 )
-@pytest.mark.matrix
 @pytest.mark.timeout(600)  # its busy loop competes with eight writers
 def test_job_is_included_as_soon_as_it_is_seen_to_finish(path, read_completed):
     # In a group commit, a job's row changes while its writer still sleeps.

@@ -63,7 +63,6 @@ def test_forked_child_rejects_open_and_all_operations(run_child, path):
     assert not path.with_name("queue-of-the-child").exists()
 
 
-@pytest.mark.matrix
 def test_child_forked_during_operations_rejects_all_operations(run_child, path):
     program = """
 sys.setswitchinterval(1e-5)
@@ -92,7 +91,6 @@ assert all(queue.get(ACME, job_id) for job_id in acknowledged)
         assert sum(queue.counts().values()) == int(total)
 
 
-@pytest.mark.matrix
 def test_child_forked_while_counts_are_locked_rejects_all_operations(run_child):
     program = """
 queue.enqueue_many(ACME, [JobSpec(f"kind{n}") for n in range(1000)])
@@ -109,7 +107,6 @@ stop.set()
     assert run_child(FORK_PREAMBLE + program) == ["done"]
 
 
-@pytest.mark.matrix
 def test_inherited_reaper_does_not_wait_for_its_lock(run_child):
     program = """
 reaper = queue.start_reaper()
@@ -128,7 +125,6 @@ barrier.wait()
 
 
 @pytest.mark.parametrize("with_reaper", [False, True])
-@pytest.mark.matrix
 def test_close_and_garbage_collection_in_child_are_no_ops(run_child, path, with_reaper):
     program = """
 with_reaper = sys.argv[2] == "True"
@@ -183,7 +179,6 @@ else:
     run_child(FORK_PREAMBLE + program, exit_mode, flushed)
 
 
-@pytest.mark.matrix
 def test_orphaned_child_does_not_keep_directory_locked(start_child, path):
     program = """
 read, write = os.pipe()
@@ -206,7 +201,6 @@ emit("ready")
     child.stdin.close()
 
 
-@pytest.mark.matrix
 def test_fork_during_atexit_registration_does_not_hang_child(run_child):
     run_child("""
 import ctypes
@@ -230,7 +224,6 @@ stop.set()
 """)
 
 
-@pytest.mark.matrix
 def test_child_forked_before_first_open_can_open_queue(run_child, path):
     program = """
 pid = os.fork()
@@ -246,7 +239,6 @@ else:
     run_child(program)
 
 
-@pytest.mark.matrix
 def test_fork_during_first_open_does_not_hang_child(run_child):
     # Import the engine first: a fork during an import can deadlock the child's import, which is a Python limitation.
     program = """
@@ -269,7 +261,6 @@ opener.join()
         run_child("sys.setswitchinterval(1e-5)\n" + program)
 
 
-@pytest.mark.matrix
 def test_fork_during_open_and_close_does_not_leak_lock(run_child):
     program = """
 sys.setswitchinterval(1e-5)
@@ -312,7 +303,6 @@ sleeper.communicate()
     run_child(program)
 
 
-@pytest.mark.matrix
 def test_concurrent_creation_succeeds_or_raises_store_locked(run_child, tmpfs_path):
     program = """
 import telha_queue.engines.rocks
@@ -340,7 +330,6 @@ for n in range(10):
     run_child(program, directory=tmpfs_path / "queue")
 
 
-@pytest.mark.matrix
 def test_multiprocessing_spawn_works_with_open_queue(run_child, path):
     program = """
 import multiprocessing, operator
@@ -355,6 +344,7 @@ with Queue.open(PATH, OS_CONFIG) as queue:
     run_child(program)
 
 
+@pytest.mark.quick
 def test_lock_file_is_flocked_only_while_open(path):
     with Queue.open(path, QueueConfig(durability="os")), pytest.raises(BlockingIOError):
         lock(path)

@@ -18,7 +18,6 @@ def finding_kinds(counts):
 
 
 @pytest.mark.parametrize(("corrupt", "found", "repaired"), CASES.values(), ids=CASES)
-@pytest.mark.matrix(keep=["id row missing", "link missing", "unique row missing", "record truncated", "*two states"])
 def test_corruption_is_reported_and_repaired(path, clock, ldb, corrupt, found, repaired):
     jobs = populate(path, clock)
     original_rows = ldb.rows("jobs")
@@ -53,6 +52,7 @@ def test_corruption_is_reported_and_repaired(path, clock, ldb, corrupt, found, r
             ]
 
 
+@pytest.mark.quick
 def test_every_finding_kind_has_a_case():
     covered_kinds = {kind for _, found, _ in CASES.values() for kind in found}
     assert covered_kinds | {"job_time", "floor_wrong", "count_wrong"} == {kind.value for kind in FindingKind}
@@ -67,7 +67,6 @@ def test_intact_store_is_clean(path, clock, ldb):
     assert ldb.all_rows() == before
 
 
-@pytest.mark.matrix
 def test_id_timestamp_mismatch_is_reported(path, clock, ldb):
     [first, *_] = jobs = populate(path, clock)
     key = first.key[:42] + UNKNOWN_ID
@@ -79,7 +78,6 @@ def test_id_timestamp_mismatch_is_reported(path, clock, ldb):
 
 
 @pytest.mark.parametrize("column_family", ["ids", "payloads", "results", "idempotency"])
-@pytest.mark.matrix
 def test_repair_keeps_orphans_while_a_job_key_is_corrupt(path, clock, ldb, column_family):
     jobs = populate(path, clock)
     ldb.delete("jobs", jobs[3].key)
@@ -93,7 +91,6 @@ def test_repair_keeps_orphans_while_a_job_key_is_corrupt(path, clock, ldb, colum
     assert ldb.rows(column_family) == before[column_family]
 
 
-@pytest.mark.matrix
 def test_repair_removes_index_rows_of_missing_job(path, clock, ldb):
     jobs = populate(path, clock)
     ldb.delete("jobs", jobs[3].key)
@@ -106,7 +103,6 @@ def test_repair_removes_index_rows_of_missing_job(path, clock, ldb):
         assert queue.enqueue(GLOBEX, "d", idempotency_key="k3").job_id not in {job.job_id for job in jobs}
 
 
-@pytest.mark.matrix
 def test_repair_keeps_index_rows_of_corrupt_record(path, clock, ldb):
     jobs = populate(path, clock)
     ldb.put("jobs", jobs[3].key, jobs[3].value[:9])
@@ -116,7 +112,6 @@ def test_repair_keeps_index_rows_of_corrupt_record(path, clock, ldb):
     assert ldb.all_rows() == before
 
 
-@pytest.mark.matrix
 def test_findings_beyond_memory_limit_are_counted_and_repaired(path, clock, ldb):
     jobs = 66_000
     with Queue.open(path, OS_CONFIG, clock) as queue:
@@ -133,7 +128,6 @@ def test_findings_beyond_memory_limit_are_counted_and_repaired(path, clock, ldb)
         assert queue.fsck() == FsckReport(jobs, {}, {})
 
 
-@pytest.mark.matrix
 def test_close_interrupts_fsck(path, run_concurrently):
     queue = Queue.open(path, OS_CONFIG)
     for number in range(30):
@@ -155,7 +149,6 @@ def test_close_interrupts_fsck(path, run_concurrently):
     assert checks
 
 
-@pytest.mark.matrix
 def test_fsck_restarts_after_reopen(path, run_concurrently):
     with Queue.open(path, OS_CONFIG) as queue:
         for number in range(10):
@@ -169,7 +162,6 @@ def test_fsck_restarts_after_reopen(path, run_concurrently):
         assert all(report.is_clean for reports in checks for report in reports)
 
 
-@pytest.mark.matrix
 def test_fsck_fails_after_too_many_restarts(path, run_concurrently):
     fsck_failed = threading.Event()
 

@@ -40,13 +40,12 @@ def directory(tmp_path):
         yield disk / "queue"
 
 
-@pytest.mark.matrix(keep=["0"])
+@pytest.mark.quick
 @pytest.mark.parametrize("attempt", range(5))
 def test_close_while_a_flush_fails(directory, run_child, attempt):
     # Rarely, the flush takes the free page before the write that started it does.
     assert run_child(PROGRAM.format(free_bytes=4096), directory=directory) in (["1"], ["full", "1"])
 
 
-@pytest.mark.matrix
 def test_close_reports_its_failed_write_and_unlocks_the_directory(directory, run_child):
     assert run_child(PROGRAM.format(free_bytes=0), directory=directory) == ["full", "1"]

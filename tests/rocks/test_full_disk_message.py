@@ -61,7 +61,6 @@ def sizes_in_error(call, *arguments):
 
 @pytest.mark.parametrize("durability", ["os", "group", "sync"])
 @pytest.mark.parametrize("opener", [None, open_shared, open_served], ids=["exclusive", "shared", "served"])
-@pytest.mark.matrix(keep=["shared-sync"])
 def test_every_write_names_the_size_of_the_wal(disk, opener, durability):
     path, config = disk / "queue", QueueConfig(durability=durability)
     with Queue(opener(path, config), config) if opener else Queue.open(path, config) as queue:
@@ -76,6 +75,7 @@ def test_every_write_names_the_size_of_the_wal(disk, opener, durability):
         wait_until(lambda: accepts_a_job(queue))
 
 
+@pytest.mark.quick
 def test_that_much_space_is_needed_and_suffices(disk):
     with Queue.open(disk / "queue", QueueConfig(durability="os")) as queue:
         leave_free(disk, 4 * MIB)

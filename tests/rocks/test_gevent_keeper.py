@@ -7,8 +7,6 @@ import pytest
 from telha_queue import Queue
 from telha_queue.server import Server, ServerSettings
 
-pytestmark = pytest.mark.matrix
-
 PROGRAM = """
 import gevent.monkey
 gevent.monkey.patch_all(ssl=False)

@@ -51,7 +51,6 @@ with Worker(queue, tasks=[plain, coroutine]) as worker:
     assert run_child(PATCH + program) == ["completed"] * 2
 
 
-@pytest.mark.matrix
 def test_worker_replaces_a_hung_green_thread(run_child):
     program = """
 from telha_queue.worker import Worker, task
@@ -72,7 +71,6 @@ with Worker(queue, tasks=[hang, plain], concurrency=1) as worker:
         ("", "from telha_queue.server.serve import Server; Server(queue, PATH)", "telha serve"),
     ],
 )
-@pytest.mark.matrix
 def test_unsupported_features_name_the_remedy(run_child, before, call, remedy):
     program = f"""
 from telha_queue.worker import Worker, task
@@ -87,7 +85,6 @@ except ConfigError as error:
     assert remedy in message
 
 
-@pytest.mark.matrix
 def test_wait_over_tcp_lets_other_green_threads_run(run_child, tmp_path):
     program = """
 import telha_queue
@@ -100,7 +97,6 @@ with telha_queue.connect(sys.argv[2]) as remote:
         assert run_child(PATCH + program, server.listeners[0].address, stderr_suffix=None) == ["x"]
 
 
-@pytest.mark.matrix
 def test_stream_on_a_unix_socket_lets_other_green_threads_run(run_child, tmp_path):
     program = """
 import telha_queue

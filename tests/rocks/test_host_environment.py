@@ -47,12 +47,12 @@ os.kill(os.getpid(), signal.SIGKILL)
         assert sum(queue.counts(kinds="kept").values()) == 2
 
 
-@pytest.mark.matrix
 def test_close_callbacks_can_use_the_queue_at_exit(run_child):
     program = "queue = Queue.open(PATH)\nqueue._before_close.add(lambda: emit(queue.enqueue(ACME, 'last').kind))"
     assert run_child(program) == ["last"]
 
 
+@pytest.mark.quick
 def test_failing_close_callback_does_not_keep_the_queue_open(path):
     queue = Queue.open(path)
     queue._before_close.add(lambda: 1 / 0)
@@ -83,6 +83,7 @@ def test_path_ending_in_a_line_break_is_opened_but_not_created(path):
     Queue.open(path.rename(f"{path}\r")).close()
 
 
+@pytest.mark.quick
 def test_unrelated_file_on_a_volume_is_named(path):
     (path / "lost+found").mkdir(parents=True)
     (path / "notes").touch()
@@ -132,6 +133,7 @@ with Queue.open("/jobs") as queue:
     assert output == ["True True"]
 
 
+@pytest.mark.quick
 def test_deleted_working_directory(tmp_path, path, monkeypatch):
     (tmp_path / "release").mkdir()
     monkeypatch.chdir(tmp_path / "release")
@@ -143,7 +145,6 @@ def test_deleted_working_directory(tmp_path, path, monkeypatch):
                 call("relative")
 
 
-@pytest.mark.matrix
 def test_child_process_ignores_a_file_named_like_a_standard_module(run_child, tmp_path):
     (tmp_path / "signal.py").write_text("raise ImportError")
     (tmp_path / "mytasks.py").write_text(
@@ -168,7 +169,6 @@ with Queue.open(PATH, QueueConfig(max_attempts=1)) as queue, Worker(queue, tasks
         ("os.rmdir(PATH)", "jobs enqueue --create --scope acme x", 4, "so use an absolute path"),
     ],
 )
-@pytest.mark.matrix
 def test_command_explains_an_unusable_working_directory(run_child, setup, arguments, code, message):
     program = f"""
 from telha_queue.cli import main

@@ -49,9 +49,9 @@ def kill(path, run_and_kill):
     return run
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.timeout(60 + 10 * CYCLES)
-@pytest.mark.matrix(keep=["group"])
 def test_acknowledged_calls_survive_sigkill(path, kill, ldb, durability):
     rng = random.Random(f"{SEED} {durability}")
     ledger, follower = Ledger(), ChangeFollower()
@@ -74,7 +74,6 @@ def test_acknowledged_calls_survive_sigkill(path, kill, ldb, durability):
     assert ledger.acknowledged["enqueue"] > 0
 
 
-@pytest.mark.matrix
 def test_kill_workload_covers_every_operation(path, kill):
     operations = set(OPERATIONS)
     ledger = Ledger()
@@ -88,7 +87,6 @@ def test_kill_workload_covers_every_operation(path, kill):
     raise AssertionError(f"never acknowledged: {operations - ledger.acknowledged.keys()}")
 
 
-@pytest.mark.matrix
 def test_queue_opens_after_kill_during_creation(path, kill):
     for cycle in range(CYCLES):
         directory = path.with_name(f"queue{cycle}")
@@ -194,6 +192,7 @@ def read_and_kill(child, lines):
     return [line.split() for line in output if line.endswith("\n")]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("lines", [30, 101, 500])
 def test_pauses_survive_sigkill(start_child, path, lines):
     child = start_child(

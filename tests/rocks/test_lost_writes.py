@@ -55,6 +55,7 @@ def answer(call):
 READS, WRITES = 7, 5
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("fault", ["sync", "write"])
 def test_later_calls_see_only_durable_writes(run_with_disk_faults, fault):
     """After a failed fsync, the WAL's page cache still holds the write."""

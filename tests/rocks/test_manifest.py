@@ -66,6 +66,7 @@ def set_key_type(path: Path, key_type: bytes, before: bytes = b"", after: bytes 
     manifest_of(path).write_bytes(log)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("key_type", "blocks_before", "blocks_after"),
     [(0x1A, 0, 0), (0x18, 0, 0), (0x1A, 0, 1), (0x1A, 1, 1), (0x1A, 1, 0)],
@@ -79,6 +80,7 @@ def test_placeholder_is_replaced(path: Path, key_type: int, blocks_before: int, 
     assert KEY + RANGE_TYPE in manifest_of(path).read_bytes()
 
 
+@pytest.mark.quick
 def test_damage_that_resembles_a_placeholder_is_reported(path: Path) -> None:
     manifest = manifest_of(path)
     manifest.write_bytes(manifest.read_bytes().replace(KEY + VALUE_TYPE, KEY + b"\x1a"))

@@ -118,6 +118,7 @@ def test_snapshot_and_close_omit_the_zeros(queue, path):
     assert (stored_count(path.with_name("restored")), stored_count(path)) == (count, total)
 
 
+@pytest.mark.quick
 def test_occasional_writes_use_no_mapping(queue):
     enqueue_until_mapped(queue)
     wait_until(lambda: queue.enqueue(ACME, "x") and not is_mapped())
@@ -136,7 +137,7 @@ expected_error = StorageError
     assert stored_count(path) == int(count)
 
 
-@pytest.mark.matrix
+@pytest.mark.quick
 def test_full_disk_raises_an_error_instead_of_a_signal(tmp_path, run_child):
     """Unlike a file size limit, a full disk also fails a page fault within the file."""
     if not can_mount():

@@ -38,6 +38,7 @@ def fill(queue):
     return lease
 
 
+@pytest.mark.quick
 def test_row_layout(queue, clock):
     lease, now_us = fill(queue), clock()
     budget, cooldown, *others = rows(queue)
@@ -51,6 +52,7 @@ def test_row_layout(queue, clock):
     assert rows(queue, b"pause:") == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("how", ["crash", "snapshot"])
 def test_all_rows_apply_in_a_copy(queue, path, tmp_path, clock, open_restored, how):
     fill(queue)
@@ -81,6 +83,7 @@ def test_cost_of_a_lease_from_before_a_restart_can_be_reported(queue):
     assert queue.limit_usage("llm")[0].cost == 60
 
 
+@pytest.mark.quick
 def test_rows_are_deleted_after_they_end(queue, clock):
     fill(queue)
     clock.advance(secs=90)

@@ -77,7 +77,6 @@ def keeper_threads():
 
 
 @pytest.mark.skipif(bool(sysconfig.get_config_var("Py_GIL_DISABLED")), reason="needs the GIL")
-@pytest.mark.matrix
 def test_lease_is_renewed_while_gil_is_held_for_three_ttls(run_child):
     program = """
 leased_at_us = time.time_ns() // 1000
@@ -110,6 +109,7 @@ assert queue.complete(lease).state == JobState.COMPLETED
     run_child(KEEPER_PREAMBLE + program)
 
 
+@pytest.mark.quick
 @pytest.mark.linux  # only there does the thread have a name
 def test_thread_starts_on_first_hold_and_stops_on_close(queue, lease_jobs):
     others = keeper_threads()
@@ -143,7 +143,6 @@ def test_close_during_renewal_stops_keeper(path, run_concurrently, target):
         queue.close()
 
 
-@pytest.mark.matrix
 def test_renewals_continue_across_reopen(queue, lease_jobs):
     leases = lease_jobs(300)
     holds = queue.keeper().hold(leases)
@@ -153,6 +152,7 @@ def test_renewals_continue_across_reopen(queue, lease_jobs):
     assert {hold.over for hold in holds} == {None}
 
 
+@pytest.mark.quick
 def test_renewal_timestamp_does_not_precede_queue_clock(queue, lease_jobs):
     [lease] = lease_jobs(1, ttl_secs=3 * 86_400)
     ahead_us = queue.enqueue(ACME, "x").created_at + DAY_US
@@ -182,7 +182,6 @@ wait_for_renewal(leases[0])
     assert run_child(KEEPER_PREAMBLE + program) == [f"cannot start the lease keeper thread: {os.strerror(24)}"]
 
 
-@pytest.mark.matrix
 def test_forked_child_cannot_use_or_affect_keeper(run_child):
     program = """
 leases = lease_jobs(50, ttl_secs=0.02)
@@ -222,7 +221,6 @@ EXIT_MODES = {
 
 
 @pytest.mark.parametrize("exit_mode", EXIT_MODES)
-@pytest.mark.matrix
 def test_exit_with_active_holds(run_child, path, exit_mode):
     line, code = EXIT_MODES[exit_mode]
     program = """
@@ -236,7 +234,6 @@ wait_for_renewal(leases[0])
         assert queue.counts()[JobState.LEASED] == 200
 
 
-@pytest.mark.matrix
 def test_sigint_interrupts_keeper_wait(start_child):
     child = start_child(KEEPER_PREAMBLE + "keeper.hold(lease_jobs(1))\nemit('waiting')\nkeeper.wait(3600)")
     assert child.stdout.readline() == "waiting\n"
@@ -246,7 +243,6 @@ def test_sigint_interrupts_keeper_wait(start_child):
     assert err.endswith("KeyboardInterrupt\n")
 
 
-@pytest.mark.matrix
 def test_garbage_collected_queue_with_keeper_unlocks_directory(path):
     for _ in range(5):
         queue = Queue.open(path, SMALL_MEMTABLE_CONFIG)

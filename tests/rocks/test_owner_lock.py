@@ -41,6 +41,7 @@ def owner(start_child):
     return child
 
 
+@pytest.mark.quick
 def test_second_open_from_other_process_reports_owner_pid(run_child, path):
     with Queue.open(path, OS_CONFIG) as queue:
         assert run_child(SECOND_OPEN) == [f"{os.getpid()} True True"]
@@ -48,6 +49,7 @@ def test_second_open_from_other_process_reports_owner_pid(run_child, path):
     assert run_child(SECOND_OPEN) == ["opened"]
 
 
+@pytest.mark.quick
 def test_second_open_from_same_process_reports_own_pid(path):
     with Queue.open(path, OS_CONFIG) as queue:
         for _ in range(3):
@@ -58,6 +60,7 @@ def test_second_open_from_same_process_reports_own_pid(path):
         assert queue.counts()[JobState.PENDING] == 1
 
 
+@pytest.mark.quick
 def test_lock_applies_to_equivalent_paths(path, monkeypatch):
     with Queue.open(path, OS_CONFIG):
         monkeypatch.chdir(path)
@@ -66,6 +69,7 @@ def test_lock_applies_to_equivalent_paths(path, monkeypatch):
                 Queue.open(spelling, OS_CONFIG)
 
 
+@pytest.mark.quick
 def test_killed_owner_releases_lock(owner, path):
     with pytest.raises(StoreLocked) as error:
         Queue.open(path, OS_CONFIG)
@@ -86,7 +90,6 @@ def test_rejected_open_changes_no_files(owner, path):
 
 @pytest.mark.parametrize("name", ["LOCK", "telha.lock"])
 @pytest.mark.parametrize("mode", ["rb", "r+b", "ab"])
-@pytest.mark.matrix
 def test_lock_survives_opening_and_closing_lock_file(run_child, path, name, mode):
     with Queue.open(path, OS_CONFIG) as queue:
         for _ in range(3):
@@ -97,7 +100,6 @@ def test_lock_survives_opening_and_closing_lock_file(run_child, path, name, mode
         assert queue.counts()[JobState.PENDING] == 1
 
 
-@pytest.mark.matrix
 def test_copy_of_open_directory_is_independent(run_child, path):
     copy = path.with_name("copy")
     with Queue.open(path, OS_CONFIG) as queue:
@@ -167,7 +169,6 @@ def test_rejected_open_succeeds_after_owner_closes(path):
 
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
-@pytest.mark.matrix
 def test_close_releases_all_descriptors(run_child, durability):
     program = """
 def descriptors():

@@ -44,6 +44,7 @@ def assert_rejected(tmp_path):
     return check
 
 
+@pytest.mark.quick
 def test_open_rejects_empty_path_and_nul(assert_rejected, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     assert_rejected("")
@@ -51,10 +52,12 @@ def test_open_rejects_empty_path_and_nul(assert_rejected, tmp_path, monkeypatch)
     assert_rejected(str(tmp_path / "queue\0behind"))
 
 
+@pytest.mark.quick
 def test_open_rejects_unencodable_path(assert_rejected, tmp_path):
     assert_rejected(str(tmp_path / "queue\ud800"))
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("path", [None, 7, True, b"queue", object()])
 def test_open_rejects_wrong_path_type(path):
     with pytest.raises(InvalidType):
@@ -70,6 +73,7 @@ def test_open_rejects_non_directory(assert_rejected, tmp_path):
     assert (tmp_path / "file").read_text() == "mine"
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("suffix", ["", "/", "/."])
 def test_open_rejects_symlink(assert_rejected, tmp_path, suffix):
     (tmp_path / "empty").mkdir()
@@ -108,6 +112,7 @@ def test_open_rejects_overlong_path(assert_rejected, tmp_path):
     assert_rejected(tmp_path / ("é" * 140))  # 280 bytes
 
 
+@pytest.mark.quick
 def test_open_rejects_directory_with_unrelated_files(assert_rejected, tmp_path):
     foreign = tmp_path / "foreign"
     foreign.mkdir()
@@ -192,7 +197,6 @@ except InvalidPath as error:
     assert not list((root / name).iterdir())
 
 
-@pytest.mark.matrix
 def test_open_rejects_queue_of_another_user(run_child, tmp_path):
     root = _make_world_accessible(tmp_path)
     Queue.open(root / "queue", OS_CONFIG).close()
@@ -285,7 +289,6 @@ def test_failed_directory_fsync_creates_no_queue(parent, monkeypatch, error_code
 @pytest.mark.parametrize("error_code", ERRORS, ids=errno.errorcode.get)
 @pytest.mark.parametrize("call", ["mkdir", "rename", "fsync"])
 @pytest.mark.parametrize("operation", ["snapshot", "restore"])
-@pytest.mark.matrix(keep=["*-ENOSPC"])
 def test_snapshot_and_restore_translate_os_errors(parent, tmpfs_path, monkeypatch, call, operation, error_code):
     with Queue.open(tmpfs_path / "queue", OS_CONFIG) as queue:
         queue.enqueue(ACME, "x")

@@ -13,6 +13,7 @@ ACME = Scope.named("acme")
 OS_CONFIG = QueueConfig(durability="os")
 
 
+@pytest.mark.quick
 def test_pause_row_layout(path, clock, ldb):
     with Queue.open(path, OS_CONFIG, clock) as queue:
         queue.pause(ACME, "embed", actor="alice")
@@ -43,7 +44,6 @@ def test_pause_survives_snapshot_and_restore(path, tmp_path, clock, open_restore
     assert copy.lease_next(ACME, worker_id="w")
 
 
-@pytest.mark.matrix
 def test_corrupt_pause_row_applies_before_and_after_repair(path, clock, ldb):
     with Queue.open(path, OS_CONFIG, clock) as queue:
         queue.enqueue(ACME, "embed")

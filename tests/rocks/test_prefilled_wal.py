@@ -54,6 +54,7 @@ def queue(path):
         yield opened
 
 
+@pytest.mark.quick
 def test_close_removes_the_zeros(queue, path):
     queue.close()
     assert wal(path).stat().st_size == synced_bytes(path)
@@ -118,7 +119,6 @@ def test_writes_continue_without_room_for_zeros(path, run_child):
 
 @pytest.mark.skipif(compiler() is None, reason="no C compiler")
 @pytest.mark.parametrize("refused", ["flag", "write"])
-@pytest.mark.matrix
 @pytest.mark.linux
 def test_falls_back_without_direct_io(path, tmp_path, run_child, refused):
     run_child(WRITER, code=-9, extra_env=Shim(tmp_path, path).environment() | {"TELHA_SHIM_DIRECT": refused})

@@ -206,6 +206,7 @@ ReadyWindowMachine.TestCase.settings = settings(
 TestReadyWindow = ReadyWindowMachine.TestCase
 
 
+@pytest.mark.quick
 def test_lease_follows_the_queues_time_when_it_is_ahead_of_the_clock():
     """Jobs enqueued at one instant get increasing times, and a reopened queue continues from the last."""
     machine = ReadyWindowMachine()
@@ -228,6 +229,7 @@ def drain(queue, lease) -> int:
     return count
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("config", "jobs"), [(SMALL_WINDOW_CONFIG, 40), (OS_CONFIG, 1000)])
 def test_job_at_scan_boundary_is_leased_again_after_backoff(path, clock, config, jobs):
     with Queue.open(path, config, clock) as queue:
@@ -250,6 +252,7 @@ def test_one_of_many_delayed_jobs_becomes_ready_on_time(path, clock):
         assert queue.lease_next(ACME, worker_id="w") is not None
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("config", "jobs_per_scope"), [(SMALL_WINDOW_CONFIG, 2), (OS_CONFIG, 512)])
 def test_window_overflow_does_not_skip_later_scope(path, config, jobs_per_scope):
     with Queue.open(path, config) as queue:
@@ -276,7 +279,6 @@ def test_scope_key_does_not_collide_with_kind_filter_key(path, exact):
         assert queue.lease_next(colliding_scope, worker_id="other") is None
 
 
-@pytest.mark.matrix
 def test_idempotent_enqueue_does_not_revive_stale_lease(path):
     rounds = scaled(1500)
     with Queue.open(path, OS_CONFIG) as queue:

@@ -44,7 +44,6 @@ def queue(path: Path, clock: ManualClock) -> Iterator[Queue]:
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.parametrize("name", WRITES | METERED_WRITES)
-@pytest.mark.matrix(keep=["enqueue-*", "complete-sync", "lease*-sync", "finish*-sync"])
 def test_retry_after_crash_returns_first_result_and_changes_nothing(path, clock, name, durability):
     config, crashed = QueueConfig(durability=durability), path.with_name("crashed")
     write = (WRITES | METERED_WRITES)[name]
@@ -64,6 +63,7 @@ def test_retry_after_crash_returns_first_result_and_changes_nothing(path, clock,
         assert not queue.fsck().findings
 
 
+@pytest.mark.quick
 def test_retry_runs_a_call_that_never_committed(queue):
     for sequence in (RECENT, RECENT, RECENT + 1, RECENT + 1):
         with call(queue, retry=True, sequence=sequence):
@@ -71,6 +71,7 @@ def test_retry_runs_a_call_that_never_committed(queue):
     assert len(queue.list()) == 2
 
 
+@pytest.mark.quick
 def test_embedded_and_rejected_calls_leave_no_receipt(queue):
     jobs = Jobs(queue)
     with call(queue), pytest.raises(LeaseConflict):
@@ -79,6 +80,7 @@ def test_embedded_and_rejected_calls_leave_no_receipt(queue):
     assert receipts(queue) == []
 
 
+@pytest.mark.quick
 def test_replay_reports_the_limit_that_rejected_a_job(queue):
     name = "16 bytes, as ids"
     queue.set_limit(name, waiting=1)
@@ -101,6 +103,7 @@ def test_replay_names_the_holder_that_caused_a_conflict(queue):
         assert queue.complete_many([lost, kept])[0].holder == other.worker_id
 
 
+@pytest.mark.quick
 def test_replay_omits_leases_that_have_ended(queue):
     queue.enqueue_many(ACME, [JobSpec("x")] * 5)
     with call(queue):
@@ -206,7 +209,6 @@ def test_reaper_expires_old_receipts_and_their_calls_never_run_again(queue):
         assert queue.enqueue(ACME, "x").is_new
 
 
-@pytest.mark.matrix
 def test_receipts_are_bounded_without_a_reaper(queue):
     slots = [number.to_bytes(16) for number in range(MAX_KEPT + 1)]
     for number, slot in enumerate(slots):
@@ -236,7 +238,6 @@ def test_concurrent_attempts_take_effect_once(queue):
         assert len(set(pool.map(attempt, range(200)))) == len(queue.list()) == 50
 
 
-@pytest.mark.matrix
 def test_restored_queue_replays_enqueues_but_not_revoked_leases(queue, tmp_path, open_restored):
     with call(queue):
         job = queue.enqueue(ACME, "x")
@@ -252,7 +253,6 @@ def test_restored_queue_replays_enqueues_but_not_revoked_leases(queue, tmp_path,
     assert restored.complete(lease).state == JobState.COMPLETED
 
 
-@pytest.mark.matrix
 def test_write_that_reached_the_wal_but_not_its_fsync_takes_effect_once(run_with_disk_faults):
     program = """
 def attempt(is_retry):

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import pytest
+
 from telha_queue import JobState, Queue, QueueConfig, Scope
 from telha_queue.errors import LeaseConflict
 from tests.selection import scaled
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 SYNC_CONFIG = QueueConfig(memtable_bytes=65536)

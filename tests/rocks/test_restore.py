@@ -40,7 +40,6 @@ def test_restored_job_can_be_leased_at_maximum_timestamp(path, tmp_path, at_us):
         assert queue.lease_next(ACME, worker_id="w").lease_generation == floor
 
 
-@pytest.mark.matrix
 def test_ids_and_created_at_continue_after_snapshot_time(queue, open_restored, tmp_path, clock):
     jobs = [queue.enqueue(ACME, "x") for _ in range(3)]
     clock.advance(secs=3600)
@@ -73,7 +72,6 @@ def test_restore_reports_counts_and_leaves_snapshot_unchanged(queue, tmp_path, c
     assert [name for name in os.listdir(tmp_path) if name.startswith(".")] == []
 
 
-@pytest.mark.matrix
 def test_restore_counts_and_preserves_corrupt_row(path, tmp_path, clock, ldb):
     with Queue.open(path, NO_BACKOFF_CONFIG, clock) as queue:
         jobs = [queue.enqueue(ACME, "x") for _ in range(3)]
@@ -90,7 +88,6 @@ def test_restore_counts_and_preserves_corrupt_row(path, tmp_path, clock, ldb):
 
 
 @pytest.mark.parametrize("row", [b"", b"short", bytes(8), b"\xff" * 8])
-@pytest.mark.matrix
 def test_corrupt_generation_floor_falls_back_to_clock_and_is_repaired(path, tmp_path, clock, ldb, row):
     with Queue.open(path, NO_BACKOFF_CONFIG, clock) as queue:
         queue.enqueue(ACME, "x")
@@ -107,6 +104,7 @@ def test_corrupt_generation_floor_falls_back_to_clock_and_is_repaired(path, tmp_
             queue.release(lease)
 
 
+@pytest.mark.quick
 def test_restore_rejects_invalid_source_and_destination(queue, path, tmp_path):
     queue.enqueue(ACME, "x")
     queue.snapshot(tmp_path / "snapshot")
@@ -122,6 +120,7 @@ def test_restore_rejects_invalid_source_and_destination(queue, path, tmp_path):
     assert {str(entry) for entry in tmp_path.rglob("*")} == before
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", ["queue", "snapshot"])
 @pytest.mark.parametrize("name", ["000099.log", "new"])
 def test_destination_inside_queue_or_snapshot_is_rejected(queue, tmp_path, kind, name):
@@ -155,7 +154,6 @@ def test_existing_nested_queue_opens(queue, path, tmp_path):
     Queue.open(path / "moved", NO_BACKOFF_CONFIG).close()
 
 
-@pytest.mark.matrix
 def test_restore_copies_files_when_hard_links_fail(queue, open_restored, tmp_path, monkeypatch):
     queue.enqueue(ACME, "x", b"y" * 5000)
     queue.snapshot(tmp_path / "snapshot")
@@ -169,7 +167,6 @@ def test_restore_copies_files_when_hard_links_fail(queue, open_restored, tmp_pat
     assert other.lease_next(ACME, worker_id="w").payload == b"y" * 5000
 
 
-@pytest.mark.matrix
 def test_restored_record_matches_reference_encoding(queue, open_restored, tmp_path, clock):
     queue.enqueue(ACME, "x")
     lease = queue.lease_next(ACME, worker_id="w")
@@ -221,7 +218,6 @@ def test_restore_requeues_leased_job_and_rejects_its_lease(queue, open_restored,
 
 @pytest.mark.parametrize("before", [0, 1, 3])
 @pytest.mark.parametrize("after", [1, 2, 5])
-@pytest.mark.matrix
 def test_restored_queue_rejects_later_leases_of_original(queue, open_restored, tmp_path, before, after):
     queue.enqueue(ACME, "x", max_attempts=100)
     if before:
@@ -240,7 +236,6 @@ def test_restored_queue_rejects_later_leases_of_original(queue, open_restored, t
     assert queue.complete(lease).state == JobState.COMPLETED
 
 
-@pytest.mark.matrix
 def test_restored_queue_rejects_late_completion_of_original_lease(queue, open_restored, tmp_path, clock):
     queue.enqueue(ACME, "pending", max_attempts=9)
     queue.enqueue(ACME, "dead", max_attempts=1)
@@ -260,7 +255,6 @@ def test_restored_queue_rejects_late_completion_of_original_lease(queue, open_re
     assert other.complete(new_lease, late="accept_if_unclaimed").state == JobState.COMPLETED
 
 
-@pytest.mark.matrix
 def test_restored_copies_reject_each_others_leases(queue, open_restored, tmp_path, clock):
     queue.enqueue(ACME, "x", max_attempts=100)
     queue.snapshot(tmp_path / "snapshot")
@@ -276,7 +270,6 @@ def test_restored_copies_reject_each_others_leases(queue, open_restored, tmp_pat
         second.release(new_lease)
 
 
-@pytest.mark.matrix
 def test_chained_restores_raise_generation_floor(queue, tmp_path, clock):
     queue.enqueue(ACME, "x", max_attempts=100)
     queue.snapshot(tmp_path / "0")
@@ -294,7 +287,6 @@ def test_chained_restores_raise_generation_floor(queue, tmp_path, clock):
     assert floors == sorted(set(floors))
 
 
-@pytest.mark.matrix
 def test_generation_floors_differ_with_stopped_or_slow_clock(queue, tmp_path, clock):
     queue.enqueue(ACME, "x")
     queue.snapshot(tmp_path / "snapshot")
@@ -307,7 +299,6 @@ def test_generation_floors_differ_with_stopped_or_slow_clock(queue, tmp_path, cl
         assert min(floors) > clock()
 
 
-@pytest.mark.matrix
 def test_generation_floor_exceeds_stored_times_with_zero_clock(queue, open_restored, tmp_path):
     queue.enqueue(ACME, "x", max_attempts=100)
     lease_repeatedly(queue, 20)

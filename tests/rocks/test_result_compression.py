@@ -75,6 +75,7 @@ def test_stored_text_keeps_compression_on(path, reopens):
             assert is_compressing(path)
 
 
+@pytest.mark.quick
 def test_unflushed_text_keeps_compression_on(path):
     with Queue.open(path, QueueConfig(durability="os")) as queue:
         store(queue, [TEXT], 1)
@@ -104,7 +105,6 @@ def test_open_starts_with_compression(path):
 
 
 @pytest.mark.parametrize("durability", ["os", "group", "sync"])
-@pytest.mark.matrix(keep=["sync"])
 def test_change_beside_other_writers_and_snapshots(path, durability):
     with Queue.open(path, QueueConfig(durability=durability)) as queue, ThreadPoolExecutor(3) as threads:
         writers = [threads.submit(store, queue, [NOISE], 2) for _ in range(3)]
@@ -120,7 +120,6 @@ def test_change_beside_other_writers_and_snapshots(path, durability):
 
 @pytest.mark.parametrize("durability", ["sync", "os"])
 @pytest.mark.parametrize(("fault", "code"), [("write", errno.ENOSPC), ("sync", errno.EIO), ("open", errno.EMFILE)])
-@pytest.mark.matrix(keep=["write-*-sync"])
 def test_disk_fault_during_a_change_loses_nothing(run_with_disk_faults, path, durability, fault, code):
     program = """
 results = {}

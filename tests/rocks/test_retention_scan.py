@@ -45,7 +45,6 @@ def test_job_retried_between_scan_and_lock_is_not_purged(path, clock):
 
 
 @pytest.mark.parametrize("is_archived", [False, True], ids=["live", "archived"])
-@pytest.mark.matrix
 def test_job_that_gains_a_blocked_dependent_during_a_pass_stays_in_place(path, clock, is_archived):
     with Queue.open(path, CONFIG, clock) as queue, ThreadPoolExecutor(1) as pool:
         for _ in range(20):
@@ -67,7 +66,6 @@ def test_job_that_gains_a_blocked_dependent_during_a_pass_stays_in_place(path, c
             assert queue.counts() == expected_counts(queue)
 
 
-@pytest.mark.matrix
 def test_job_that_loses_its_blocked_dependent_during_a_pass_is_due_in_the_next(path, clock):
     config = CONFIG.replace(archive_after_secs=30)
     with Queue.open(path, config, clock) as queue, ThreadPoolExecutor(1) as pool:
@@ -95,6 +93,7 @@ def test_jobs_created_ahead_of_clock_are_purged_on_time(path, clock):
         assert queue.reap_expired().purged == 500
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("purge_after_secs", "first_secs", "second_secs"), [(60, 60, 19), (0, 0, 0)])
 def test_idle_time_ends_when_a_job_can_be_due(path, clock, purge_after_secs, first_secs, second_secs):
     with Queue.open(path, CONFIG.replace(purge_after_secs=purge_after_secs), clock) as queue:

@@ -77,6 +77,7 @@ def test_wait_times_by_kind_read_each_job_a_few_times(queue, clock, measure, del
     assert measure(lambda: counts.of_kinds(queue, scope, clock())) == (entries, 0)
 
 
+@pytest.mark.quick
 def test_wait_times_of_a_few_kinds_do_not_scan_the_backlog(queue, clock, measure):
     queue.enqueue_many(ACME, [JobSpec(f"k{n % 3}") for n in range(1000)])
     queue.counts(ACME)
@@ -125,7 +126,6 @@ def test_newest_jobs_and_scopes_are_listed_without_stepping_over_the_others(queu
     assert rows < 1000
 
 
-@pytest.mark.matrix
 def test_a_page_has_every_job_that_moves_among_tombstones(queue):
     movers = []
     for _ in range(4):
@@ -154,7 +154,6 @@ def test_a_lease_scans_many_scopes_in_bounded_steps(queue):
     assert queue._engine.cache_version() - before >= 2 * (3000 // 512)  # steps to list the scopes and to scan them
 
 
-@pytest.mark.matrix
 def test_jobs_written_during_a_scan_of_all_scopes_are_leased_once_and_in_order(queue):
     jobs = fill_scopes(queue, 1200)
 
@@ -176,7 +175,6 @@ def test_jobs_written_during_a_scan_of_all_scopes_are_leased_once_and_in_order(q
         assert times == sorted(times)
 
 
-@pytest.mark.matrix
 def test_concurrent_scans_do_not_evict_each_other(tmp_path, clock):
     scopes, callers = 5000, 48  # each caller's window caches 4 MiB of rows, and all windows share 64 MiB
     start = Barrier(callers)

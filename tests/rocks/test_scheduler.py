@@ -25,7 +25,6 @@ def drain(queue):
 
 
 @pytest.mark.parametrize("reopens", [False, True])
-@pytest.mark.matrix
 def test_large_backlog_keeps_lease_order(path, clock, reopens):
     random = Random(1)
     with Queue.open(path, CONFIG, clock) as queue:
@@ -117,6 +116,7 @@ def test_reserved_slot_survives_a_restart(path, clock, is_reported):
         assert queue._engine.list_meta_rows(b"slot:", b"slot:", 10) == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("is_removed", [False, True])
 @pytest.mark.parametrize("fairness", ["priority", "fair"])
 def test_slots_match_their_rows_after_racing_a_limit_change(path, clock, run_concurrently, is_removed, fairness):

@@ -2,6 +2,8 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from telha_queue import JobSpec, Queue, Scope
 from telha_queue.reports import Setting
 from tests.conftest import FAST_CONFIG
@@ -9,6 +11,7 @@ from tests.conftest import FAST_CONFIG
 ACME = Scope.named("acme")
 
 
+@pytest.mark.quick
 def test_an_overridden_value_is_logged_once(path, caplog, monkeypatch):
     with Queue.open(path, FAST_CONFIG) as queue:
         queue.configure(max_attempts=9, max_crashes=2)

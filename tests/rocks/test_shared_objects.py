@@ -17,6 +17,8 @@ from telha_queue import JobSpec, JobState, Queue, Scope
 from telha_queue._internal._facade import GuardedClock
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 
+pytestmark = pytest.mark.quick
+
 IS_FREE_THREADED = bool(sysconfig.get_config_var("Py_GIL_DISABLED"))
 ROUNDS = 100 if IS_FREE_THREADED else 2
 THREADS = 4

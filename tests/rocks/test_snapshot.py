@@ -67,7 +67,6 @@ def test_snapshot_contains_all_jobs_and_index_rows(queue, tmp_path):
     assert report.size_bytes > 0
 
 
-@pytest.mark.matrix
 def test_snapshot_under_load_is_prefix_with_all_acknowledged_writes(path, tmp_path, run_concurrently):
     done = threading.Event()
     acknowledged = [0, 0, 0]
@@ -108,6 +107,7 @@ def test_snapshot_under_load_is_prefix_with_all_acknowledged_writes(path, tmp_pa
                 assert keys == {f"{worker} {i}" for i in range(len(timestamps))}
 
 
+@pytest.mark.quick
 def test_snapshot_is_owner_only_and_cannot_be_opened(queue, tmp_path):
     os.umask(os.umask(0o022))
     queue.enqueue(ACME, "x")
@@ -117,7 +117,6 @@ def test_snapshot_is_owner_only_and_cannot_be_opened(queue, tmp_path):
         Queue.open(tmp_path / "snapshot", OS_CONFIG)
 
 
-@pytest.mark.matrix
 def test_snapshot_keeps_owner_lock(queue, path, tmp_path, start_child):
     queue.snapshot(tmp_path / "snapshot")
     child = start_child(
@@ -128,6 +127,7 @@ def test_snapshot_keeps_owner_lock(queue, path, tmp_path, start_child):
         Queue.open(path)
 
 
+@pytest.mark.quick
 def test_snapshot_rejects_invalid_destination(queue, path, tmp_path):
     (tmp_path / "full").mkdir()
     (tmp_path / "full" / "file").write_text("mine")
@@ -186,7 +186,6 @@ def test_failed_snapshot_leaves_no_files(queue, tmp_path, monkeypatch, step, err
     queue.snapshot(tmp_path / "snapshot")
 
 
-@pytest.mark.matrix
 def test_one_of_concurrent_snapshots_to_same_path_succeeds(queue, tmp_path, run_concurrently):
     queue.enqueue_many(ACME, [JobSpec("x")] * 10)
 
@@ -206,6 +205,7 @@ def test_one_of_concurrent_snapshots_to_same_path_succeeds(queue, tmp_path, run_
     assert restore(tmp_path / "snapshot", tmp_path / "restored").jobs == 10
 
 
+@pytest.mark.quick
 def test_closed_and_memory_queues_reject_snapshot(path, tmp_path):
     queue = Queue.open(path, OS_CONFIG)
     queue.close()
@@ -226,7 +226,6 @@ def test_snapshot_contains_acknowledged_writes_in_every_durability_mode(path, tm
 
 
 @pytest.mark.parametrize("operation", ["snapshot", "restore"])
-@pytest.mark.matrix
 def test_killed_snapshot_or_restore_is_atomic(start_child, path, tmp_path, operation):
     with Queue.open(path, OS_CONFIG) as queue:
         queue.enqueue_many(ACME, [JobSpec("x", b"p" * 4000)] * 500)
@@ -272,7 +271,6 @@ for number in range(10_000):
         assert queue.fsck().is_clean
 
 
-@pytest.mark.matrix
 def test_snapshot_is_rejected_after_write_failure(run_child, path):
     run_child("""
 import resource
@@ -304,7 +302,6 @@ with Queue.open(PATH) as queue:
 """)
 
 
-@pytest.mark.matrix
 def test_snapshot_can_be_retried_after_descriptors_run_out(run_child, path):
     run_child("""
 import resource

@@ -47,6 +47,7 @@ def record(sequence):
     return struct.pack("<IHB", ((crc >> 15 | crc << 17) + 0xA282EAD8) % 2**32, len(body), 1) + body
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("jobs", [4, 70], ids=["appended", "prefilled"])
 def test_damage_before_a_later_fsync_is_detected(queue, power_cut, jobs):
     for _ in range(jobs):
@@ -90,6 +91,7 @@ def test_later_write_may_span_two_blocks(queue, path, power_cut, head_bytes):
         Queue.open(wal.parent)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("tear", "distances"), [("start", [-1, 0, 10**6]), ("middle", [1, 2, 3]), ("end", [1, 2, 3])])
 def test_torn_write_with_records_in_its_payload_is_not_corruption(queue, path, power_cut, tear, distances):
     records = b"".join(record(read_sync_mark(path).sequence + distance) for distance in distances)

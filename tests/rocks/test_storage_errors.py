@@ -34,6 +34,7 @@ def test_missing_current_fails_every_open_and_deletes_nothing(path):
         assert queue.counts()[JobState.PENDING] == 600
 
 
+@pytest.mark.quick
 def test_open_recovers_from_interrupted_creation(path):
     path.mkdir(mode=0o700)
     for name in ("telha.lock", "LOCK", "MANIFEST-000001", "000001.dbtmp"):
@@ -42,6 +43,7 @@ def test_open_recovers_from_interrupted_creation(path):
         assert sum(queue.counts().values()) == 0
 
 
+@pytest.mark.quick
 def test_scan_is_never_partial_when_descriptors_run_out(run_child, path):
     populate(path)
     program = """
@@ -82,6 +84,7 @@ def pages(queue):
     run_child(pages + program)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("fault", ["directory", "no space"])
 def test_other_open_errors_are_not_store_locked(path, fault, monkeypatch):
     populate(path, jobs=1)
@@ -111,11 +114,12 @@ def test_idempotency_key_of_corrupt_job_aborts_only_atomic_batch(path, ldb):
         with pytest.raises(CorruptRecord):
             queue.enqueue_many(ACME, jobs, atomic=True)
         assert queue.list(kinds="new") == []
-        outcomes = queue.enqueue_many(ACME, jobs)
+        outcomes = queue.enqueue_many(ACME, jobs, atomic=False)
         assert [type(outcome) for outcome in outcomes] == [JobRecord, CorruptRecord, CorruptRecord, JobRecord]
         assert len(queue.list(kinds="new")) == 2
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("size", [0, 3, 15, 17, 4096])
 def test_engine_rejects_id_and_scope_of_wrong_length(path, size):
     with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:

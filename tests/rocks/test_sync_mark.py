@@ -17,6 +17,7 @@ ACME = Scope.named("acme")
 SMALL_MEMTABLE_CONFIG = QueueConfig(durability="os", memtable_bytes=65536)
 
 
+@pytest.mark.quick
 def test_flush_and_close_update_sync_mark(path):
     with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:
         queue.enqueue(ACME, "x", b"p" * 50)
@@ -53,6 +54,7 @@ def test_per_call_sync_is_durable_on_return(path, durability):
             assert is_synced_after(lambda call=call: call(**sync_option))
 
 
+@pytest.mark.quick
 def test_store_opens_after_write_by_ldb(path, ldb):
     with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:
         jobs = [queue.enqueue(ACME, "x") for _ in range(20)]
@@ -89,10 +91,12 @@ def test_torn_sync_mark_falls_back_to_previous_slot(path):
         assert queue.counts()[JobState.PENDING] == 1
 
 
+@pytest.mark.quick
 def test_crc32c_matches_standard_check_value():
     assert crc32c(b"123456789") == 0xE3069283
 
 
+@pytest.mark.quick
 def test_files_are_owner_only_regardless_of_umask(path: Path):
     previous = os.umask(0)
     try:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.linux(tool="pthread_setattr_default_np")
 def test_open_and_reopen_raise_when_no_thread_can_start(run_child):

@@ -7,6 +7,8 @@ import pytest
 from telha_queue import Queue
 from telha_queue.errors import InvalidPath
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("shared", [False, True])
 @pytest.mark.parametrize("path_type", [str, Path])

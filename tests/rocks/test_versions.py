@@ -46,6 +46,7 @@ def set_sst_version(path: Path, version: int, *, is_extended: bool) -> str:
     return sst.name
 
 
+@pytest.mark.quick
 def test_sst_format_is_independent_of_rocksdb_release(path):
     assert {int.from_bytes(sst.read_bytes()[SST_VERSION], "little") for sst in path.glob("*.sst")} == {5}
 

@@ -60,7 +60,6 @@ def test_damage_to_synced_wal_is_detected_after_kill(path, run_child, how):
     assert count_pending(path) == JOBS
 
 
-@pytest.mark.matrix
 def test_each_group_sync_updates_the_mark(path, run_child):
     """Two updates within one generation show that they do not wait for the mark's periodic fsync."""
     run_child(
@@ -98,7 +97,6 @@ def test_recovery_after_kill_counts_the_lost_rows(path, run_child):
     assert count_pending(path) == JOBS - 3
 
 
-@pytest.mark.matrix
 def test_torn_update_after_wal_deletion_is_not_corruption(path, run_child):
     run_child(WRITER, "rotate", code=-9)
     shutil.copytree(path, path.with_name("copy"))
@@ -107,6 +105,7 @@ def test_torn_update_after_wal_deletion_is_not_corruption(path, run_child):
     assert count_pending(path) == count_pending(path.with_name("copy")) == JOBS
 
 
+@pytest.mark.quick
 def test_mark_truncated_while_open_is_rewritten(path):
     crashed = path.with_name("crashed")
     with Queue.open(path) as queue:

@@ -41,7 +41,6 @@ def marked_ids(ldb):
 
 @pytest.mark.parametrize("parents", [100, 1000])
 @pytest.mark.parametrize("order", ["forward", "backward", "shuffled"])
-@pytest.mark.matrix
 def test_bytes_written_per_parent_are_bounded(path, clock, parents, order):
     with Queue.open(path, CONFIG, clock) as queue:
         leases, (join_id,) = start_joins(queue, parents)
@@ -102,7 +101,6 @@ def observe_random_run(queue, clock, seed, policy):
 
 
 @pytest.mark.parametrize(("seed", "policy"), list(enumerate(["hold", "cancel", "proceed"])))
-@pytest.mark.matrix
 def test_callers_see_the_same_as_with_the_memory_engine(path, clock, seed, policy):
     with Queue.open(path, CONFIG, clock) as queue, memory_queue(CONFIG, clock) as reference:
         actual, expected = (observe_random_run(each, clock, seed, policy) for each in (queue, reference))
@@ -110,7 +108,6 @@ def test_callers_see_the_same_as_with_the_memory_engine(path, clock, seed, polic
         assert step == expected_step
 
 
-@pytest.mark.matrix
 def test_concurrent_completions_are_visible_on_return(path, clock):
     with Queue.open(path, QueueConfig(durability="sync"), clock) as queue:
         leases, (join_id,) = start_joins(queue, 300)
@@ -126,7 +123,6 @@ def test_concurrent_completions_are_visible_on_return(path, clock):
         assert (join.is_held, len(join.events) + join.events_dropped) == (False, 301)
 
 
-@pytest.mark.matrix
 def test_markers_are_retained_until_every_dependent_is_rewritten(path, clock, ldb):
     with Queue.open(path, CONFIG, clock) as queue:
         leases, join_ids = start_joins(queue, 20, joins=300)  # more than one write releases
@@ -167,6 +163,7 @@ def test_corrupt_log_is_rebuilt(path, clock, ldb, chunk):
         assert [queue.find(join_id).waits_for for join_id in join_ids] == [ids_of(leases[2:])] * 2
 
 
+@pytest.mark.quick
 def test_reaper_reports_unreadable_release_markers(path, clock):
     with Queue.open(path, CONFIG, clock) as queue:
         leases, _ = start_joins(queue, 20)

@@ -113,5 +113,6 @@ def records(draw: st.DrawFn) -> RecordFields:
         has_dependents=draw(mostly_none(times)),
         group=draw(mostly_none(st.text(min_size=1, max_size=63))),
         cost=draw(mostly_none(st.integers(0, MAX_COST))),
+        replaced_by=draw(mostly_none(st.uuids().map(str))),
         extra=draw(extras),
     )

@@ -13,6 +13,8 @@ from telha_queue.workflows.status import read_status
 from tests.sample_agent import conversation, rejected, reply, request, store_agent
 from tests.sample_workflow import ACME
 
+pytestmark = pytest.mark.quick
+
 HANDLED = "charge", None, {"error": "declined", "exception": {}, "value": b""}
 
 

@@ -13,6 +13,8 @@ from telha_queue.errors import InvalidArgument, InvalidType
 from telha_queue.model import transitions as backoff
 from telha_queue.model.transitions import Policy
 
+pytestmark = pytest.mark.quick
+
 IMPLEMENTATIONS = [pytest.param(backoff_us, id="compiled"), pytest.param(backoff.backoff_us, id="python")]
 INT64_MAX = 2**63 - 1
 

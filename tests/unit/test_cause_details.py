@@ -12,26 +12,32 @@ import pytest
 from pydantic import BaseModel, ValidationError
 
 from telha_queue import Scope
-from telha_queue.causes import cause_of, has_cause
+from telha_queue.causes import cause_of
+from telha_queue.search import JobFilter
+from telha_queue.tasks.outcome import format_error
 from telha_queue.testing import memory_queue
-from telha_queue.worker.execution.outcome import format_error
 
 POOL = "HTTPConnectionPool(host='127.0.0.1', port=42907): Max retries exceeded with url: /users?id=abc (Caused by "
 MASKED_POOL = "HTTPConnectionPool(host=…, port=…): Max retries exceeded with url: … (Caused by "
 
 
 @pytest.fixture
-def dead():
+def queue():
     with memory_queue() as queue:
+        yield queue
 
-        def fail(error):
-            queue.enqueue(Scope.SYSTEM, "x")
-            return queue.fail(queue.lease_next(Scope.SYSTEM, worker_id="w"), error, retryable=False)
 
-        yield fail
+@pytest.fixture
+def dead(queue):
+    def fail(error):
+        queue.enqueue(Scope.SYSTEM, "x")
+        return queue.fail(queue.lease_next(Scope.SYSTEM, worker_id="w"), error, retryable=False)
+
+    return fail
 
 
 # The messages of aiohttp 3.14, urllib3 2.8, requests 2.34, botocore 1.45, anthropic 2.25 and openai 1.x and 3.76.
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("error", "expected"),
     [
@@ -109,6 +115,7 @@ def test_keys_that_are_data_form_one_cause(dead):
         assert {cause_of(dead(format_error(KeyError(key)))) for key in keys} == {"KeyError: '…'"}
 
 
+@pytest.mark.quick
 def test_pydantic_field_is_kept(dead):
     class Order(BaseModel):
         email: str
@@ -125,24 +132,23 @@ def test_pydantic_field_is_kept(dead):
             assert cause_of(dead(error)).endswith(f"ValidationError: … validation error for Order{expected}")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
-    ("named", "data", "saved"),
+    ("first", "second"),
     [
-        ("KeyError: 'email'", "KeyError: 'user_7'", "KeyError: …"),
-        ("KeyError: 'email'", "KeyError: 7", "KeyError: …"),
-        (
-            "NameError: name 'a' is not defined",
-            "NameError: name 'a_7' is not defined",
-            "NameError: name … is not defined",
-        ),
+        ("KeyError: 'email'", "KeyError: 'user_7'"),
+        ("KeyError: 'email'", "KeyError: 7"),
+        ("NameError: name 'a' is not defined", "NameError: name 'a_7' is not defined"),
+        ("ApiError: {'code': 503, 'message': 'down'}", "ApiError: {'code': 'card_declined', 'message': 'no'}"),
     ],
 )
-def test_saved_cause_matches_both_and_each_own_cause_only_one(dead, named, data, saved):
-    jobs = dead(named), dead(data), dead("KeyError without a key")
-    matches = [[has_cause(job, cause) for job in jobs] for cause in (saved, *map(cause_of, jobs[:2]))]
-    assert matches == [[True, True, False], [True, False, False], [False, True, False]]
+def test_a_cause_selects_only_its_own_jobs(dead, queue, first, second):
+    for job in dead(first), dead(second):
+        assert queue.search(JobFilter(cause=cause_of(job))).jobs == [job]
 
 
-def test_saved_cause_matches_although_more_is_masked_now(dead):
-    job = dead("failed with url: /users")
-    assert (cause_of(job), has_cause(job, "failed with url: /users")) == ("failed with url: …", True)
+@pytest.mark.quick
+def test_a_message_selects_only_its_own_jobs(dead, queue):
+    job, longer = dead("billing returned 401"), dead("billing returned 4010")
+    assert cause_of(job) == cause_of(longer)
+    assert queue.search(JobFilter(message="billing returned 401")).jobs == [job]

@@ -14,6 +14,8 @@ from telha_queue.server.throughput import ThroughputCounter
 from telha_queue.testing import memory_queue
 from tests.celery_jobs import CELERY, CONTROL, TASK_ID, enqueue_events, enqueue_task
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def queue(clock):

@@ -36,6 +36,7 @@ def test_dependent_job_transitions_match_reference(operation):
             step_both(record, command)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("own_not_before", NOT_BEFORE_TIMES)
 def test_completing_last_dependency_restores_not_before(own_not_before):
     blocked = dependent_job(JobState.PENDING, OTHER_ID + JOB_ID, own_not_before, HOLD)
@@ -54,6 +55,7 @@ def test_completing_last_dependency_restores_not_before(own_not_before):
     assert [event.detail for event in unblocked.events[-2:]] == ["dependency x completed", "dependency y completed"]
 
 
+@pytest.mark.quick
 def test_dead_dependency_applies_policy():
     command = Command(Operation.SETTLE, detail="x", is_dead=True)
     after = [
@@ -64,6 +66,7 @@ def test_dead_dependency_applies_policy():
     assert (after[2].state, after[2].waits_for) == (JobState.PENDING, None)
 
 
+@pytest.mark.quick
 def test_link_adds_no_event():
     for state in (JobState.PENDING, JobState.LEASED, JobState.DEAD):
         before = job(state)

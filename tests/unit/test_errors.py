@@ -50,12 +50,14 @@ def test_error_survives_copy_and_pickle(error, clone):
     assert (type(other), str(other), other.args, vars(other)) == (type(error), str(error), error.args, vars(error))
 
 
+@pytest.mark.quick
 def test_error_notes_survive_pickle():
     error = errors.JobNotFound(JOB_ID)
     error.add_note("in the nightly run")
     assert pickle.loads(pickle.dumps(error)).__notes__ == ["in the nightly run"]
 
 
+@pytest.mark.quick
 def test_error_subclass_survives_pickle():
     error = CustomError(3)
     other = pickle.loads(pickle.dumps(error))
@@ -68,6 +70,7 @@ class CustomError(StorageError):
         self.disk = disk
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("clone", CLONERS)
 def test_scope_spec_and_lease_survive_copy_and_pickle(clone):
     for scope in (Scope.SYSTEM, Scope.named("acme"), Scope.tenant(UUID(int=1), UUID(int=2))):
@@ -80,6 +83,7 @@ def test_scope_spec_and_lease_survive_copy_and_pickle(clone):
     assert clone(JobSpec("embed", b"x")) == JobSpec("embed", b"x")
 
 
+@pytest.mark.quick
 def test_store_forked_message_gives_remedy():
     assert str(StoreForked()).endswith(
         "; a queue belongs to one process: run workers as threads of it, or open another queue in a process started "
@@ -92,6 +96,7 @@ class BrokenRepr:
         raise RuntimeError
 
 
+@pytest.mark.quick
 def test_short_repr_handles_any_value():
     for value, text in (  # Not parametrized: pytest would fail to format some of these values as test IDs.
         (7, "7"),
@@ -104,6 +109,7 @@ def test_short_repr_handles_any_value():
         assert short_repr(value) == text
 
 
+@pytest.mark.quick
 def test_call_in_a_forked_child_suggests_shared_mode():
     with pytest.raises(StoreForked, match="shared=True"):
         ForkedClock()()

@@ -9,13 +9,14 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from telha_queue._internal import _facade
-from telha_queue._internal.named_tuples import field_values
 from telha_queue.errors import InvalidArgument
 from telha_queue.facade import arguments
 from telha_queue.job import Exact, JobSpec, Lease, Unique
 from telha_queue.scope import Scope
 from telha_queue.testing import START_US, memory_queue
 from telha_queue.workflows import TaskSpec
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 LIMIT_BYTES = 1000
@@ -82,8 +83,8 @@ def comparable(result):
 
 @given(SPECS)
 def test_new_job_matches_reference(spec):
-    assert outcome(lambda: _facade.new_job(*field_values(spec), LIMIT_BYTES, START_US)) == outcome(
-        lambda: arguments.new_job(*field_values(spec), LIMIT_BYTES, START_US)
+    assert outcome(lambda: _facade.new_job(*spec, LIMIT_BYTES, START_US)) == outcome(
+        lambda: arguments.new_job(*spec, LIMIT_BYTES, START_US)
     )
 
 

@@ -4,6 +4,8 @@ import pytest
 
 from telha_queue.render.tracebacks import folded
 
+pytestmark = pytest.mark.quick
+
 PACKAGES = "/srv/.venv/lib/python3.12/site-packages"
 
 

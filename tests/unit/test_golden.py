@@ -7,7 +7,8 @@ Each file in golden/ was generated once, as format version 1 gained fields:
 - record_v1_tail.json: with the tail, before the uniqueness and dependency fields.
 - record_v1_links.json: with those fields, before the group.
 - record_v1_group.json: with the group, before the cost.
-- record_v1_cost.json: all current fields.
+- record_v1_cost.json: with the cost, before `replaced_by`.
+- record_v1_replaced.json: all current fields.
 
 A failure here means that the format has changed; see docs/internals/format.md. Never regenerate a file to make a test
 pass. The keys of JOBS must match the names in those files.
@@ -27,6 +28,8 @@ from telha_queue.model.record import ExtendedEvent
 from telha_queue.scope import Scope
 from tests import reference_codec as reference
 
+pytestmark = pytest.mark.quick
+
 GOLDEN_DIR = Path(__file__).parent / "golden"
 ORIGINAL = json.loads((GOLDEN_DIR / "record_v1.json").read_text())
 HEADERS = json.loads((GOLDEN_DIR / "record_v1_headers.json").read_text())
@@ -34,9 +37,10 @@ TAIL = json.loads((GOLDEN_DIR / "record_v1_tail.json").read_text())
 LINKS = json.loads((GOLDEN_DIR / "record_v1_links.json").read_text())
 GROUP = json.loads((GOLDEN_DIR / "record_v1_group.json").read_text())
 COST = json.loads((GOLDEN_DIR / "record_v1_cost.json").read_text())
+REPLACED = json.loads((GOLDEN_DIR / "record_v1_replaced.json").read_text())
 # These samples put placeholder future fields at positions that the tail has since taken.
-del HEADERS["later fields"], TAIL["later fields"], LINKS["later fields"], GROUP["later fields"]
-CURRENT = HEADERS | TAIL | LINKS | GROUP | COST
+del HEADERS["later fields"], TAIL["later fields"], LINKS["later fields"], GROUP["later fields"], COST["later fields"]
+CURRENT = HEADERS | TAIL | LINKS | GROUP | COST | REPLACED
 
 STATS_EVENTS = tuple(JobEvent(NOW + at, "stats", f"page {at}") for at in range(256))
 
@@ -104,6 +108,11 @@ JOBS = {
     "group": (Scope.named("acme"), fresh(group="São Paulo")),
     "cost": (Scope.named("acme"), fresh(cost=10**12)),
     "free": (Scope.named("acme"), leased(group="g", cost=0)),
+    "replaced": (Scope.named("acme"), leased(replaced_by="0199c82c-c07b-71c8-8000-00000000303a")),
+    "cancelled before due": (
+        Scope.named("acme"),
+        fresh(state=JobState.DEAD, dead_reason="cancelled", not_before=NOW + 60_000_000),
+    ),
     "later fields": (
         Scope.named("acme"),
         fresh(
@@ -130,7 +139,7 @@ def test_encoding_matches_golden_bytes(name):
 
 @pytest.mark.parametrize(
     ("name", "golden"),
-    [*ORIGINAL.items(), *HEADERS.items(), *TAIL.items(), *LINKS.items(), *GROUP.items(), *COST.items()],
+    [item for file in (ORIGINAL, HEADERS, TAIL, LINKS, GROUP, COST, REPLACED) for item in file.items()],
 )
 def test_golden_bytes_decode(name, golden):
     scope, fields = JOBS[name]

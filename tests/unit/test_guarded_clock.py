@@ -13,6 +13,8 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import START_US, ManualClock, memory_queue
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 

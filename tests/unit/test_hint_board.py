@@ -4,12 +4,16 @@ import asyncio
 from itertools import count
 from uuid import uuid4
 
+import pytest
+
 from telha_queue.facade import hint_board
 from telha_queue.facade.hint_board import MAX_HINTS, HintBoard
 from telha_queue.facade.hints import HintedPauses, hints_of
 from telha_queue.testing import memory_queue
 from tests.hints import NEVER_SECS
 from tests.polling import wait_until
+
+pytestmark = pytest.mark.quick
 
 
 def test_wait_returns_the_hints_since_its_ticket():

@@ -21,7 +21,7 @@ from telha_queue.scope import Scope
 
 ACME = Scope.named("acme")
 CONVERTED_FIELDS = {"job_id", "payload", "headers", "progress", "result", "depends_on", "waits_for", "extra"}
-CONVERTED_FIELDS |= {"not_before", "held_not_before", "dependency_policy", "has_dependents", "cost"}
+CONVERTED_FIELDS |= {"not_before", "held_not_before", "dependency_policy", "has_dependents", "cost", "replaced_by"}
 PLAIN_FIELDS = set(RecordFields._fields) - CONVERTED_FIELDS
 
 
@@ -46,6 +46,7 @@ out_of_line = pytest.mark.parametrize(("name", "fields"), OUT_OF_LINE)
 def test_record_fields_match_stored_values(fields):
     job = record_of(fields, lambda _: b"aside")
     assert {name: getattr(job, name) for name in PLAIN_FIELDS} == {name: getattr(fields, name) for name in PLAIN_FIELDS}
+    assert str(job.replaced_by) == str(fields.replaced_by)
     assert job.cost == (1 if fields.cost is None else fields.cost)
     assert dict(job.headers) == dict(zip(*[iter(fields.headers or ())] * 2, strict=True))
     assert (job.scope, job.job_id) == (ACME, UUID(bytes=fields.job_id))
@@ -63,6 +64,7 @@ def test_record_fields_match_stored_values(fields):
     assert type(job.state) is JobState
 
 
+@pytest.mark.quick
 @out_of_line
 def test_out_of_line_value_is_loaded_lazily_once(name, fields):
     loaded_ids = []
@@ -73,6 +75,7 @@ def test_out_of_line_value_is_loaded_lazily_once(name, fields):
     assert loaded_ids == [JOB_ID]
 
 
+@pytest.mark.quick
 @out_of_line
 def test_load_error_propagates_and_is_not_cached(name, fields):
     responses = iter([StorageError("closed"), b"aside"])
@@ -89,18 +92,21 @@ def test_load_error_propagates_and_is_not_cached(name, fields):
     assert getattr(job, name) == b"aside"
 
 
+@pytest.mark.quick
 @out_of_line
 def test_out_of_line_value_without_source_raises(name, fields):
     with pytest.raises(StorageError, match=name):
         getattr(record_of(fields), name)
 
 
+@pytest.mark.quick
 def test_inline_value_is_not_loaded_from_store():
     job = record_of(fresh(payload=b"", result=b"", result_bytes=0), lambda _: pytest.fail("unexpected load"))
     assert (job.payload, job.result) == (b"", b"")
     assert record_of(fresh(), lambda _: pytest.fail("unexpected load")).result is None
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     "change", [{"state": JobState.COMPLETED}, {"priority": 1}, {"created_at": NOW + 1}, {"job_id": bytes(16)}], ids=repr
 )
@@ -109,23 +115,27 @@ def test_record_rejects_mismatched_key(change):
         JobRecord(record_of(fresh(**change)).key, encode_record(fresh()))
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("size", [0, 57, 59])
 def test_record_rejects_wrong_key_length(size):
     with pytest.raises(CorruptRecord):
         JobRecord(record_of(fresh()).key.ljust(59, b"x")[:size], encode_record(fresh()))
 
 
+@pytest.mark.quick
 def test_record_rejects_newer_version():
     with pytest.raises(UnsupportedVersion):
         JobRecord(record_of(fresh()).key, b"\x02" + encode_record(fresh())[1:])
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("arguments", [(), (b"",), (None, b""), (b"", None), (bytearray(58), b""), ("", "")])
 def test_record_rejects_wrong_argument_types(arguments):
     with pytest.raises(TypeError):
         JobRecord(*arguments)
 
 
+@pytest.mark.quick
 def test_record_equality_compares_key_and_value():
     job = record_of(fresh())
     assert job == record_of(fresh())
@@ -155,6 +165,7 @@ def test_record_attributes_are_read_only(name):
         setattr(record_of(fresh()), name, 1)
 
 
+@pytest.mark.quick
 def test_record_rejects_second_init():
     job = record_of(fresh())
     for arguments in ((b"other", b"bytes"), (job.key, encode_record(fresh(payload=b"other")))):
@@ -169,6 +180,7 @@ def test_uninitialized_record_rejects_field_access(name):
         getattr(JobRecord.__new__(JobRecord), name)
 
 
+@pytest.mark.quick
 def test_init_can_be_retried_after_failure():
     job = JobRecord.__new__(JobRecord)
     with pytest.raises(CorruptRecord):
@@ -177,6 +189,7 @@ def test_init_can_be_retried_after_failure():
     assert job == record_of(fresh())
 
 
+@pytest.mark.quick
 def test_record_cannot_be_pickled_copied_or_subclassed():
     for attempt in (pickle.dumps, copy.copy, copy.deepcopy):
         with pytest.raises(TypeError):
@@ -185,12 +198,14 @@ def test_record_cannot_be_pickled_copied_or_subclassed():
         type("Other", (JobRecord,), {})
 
 
+@pytest.mark.quick
 def test_record_repr_is_short_and_omits_payload():
     job = record_of(leased(attempts=2, payload=b"secret"))
     assert repr(job) == f"<JobRecord {UUID(bytes=JOB_ID)} embed leased attempts=2>"
     assert "\x1b" not in repr(record_of(fresh(kind="\x1b[2J")))
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("events", "error"),
     [

@@ -13,6 +13,7 @@ from telha_queue.testing import memory_queue
 from tests.engine.named_jobs import ACME
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("size", [1, 10, 100, 300, 10_000])
 def test_total_matches_a_scan(size):
     random, kept, jobs = Random(size), KeptCosts(), []

@@ -13,6 +13,8 @@ from telha_queue._internal._codec import decode_key, encode_key, make_job_id, pa
 from telha_queue.errors import InvalidArgument, InvalidType
 from telha_queue.job import JobState
 
+pytestmark = pytest.mark.quick
+
 SCOPE = bytes(range(32))
 JOB_ID = bytes(range(100, 116))
 MAX_TIME = 2**63 - 1

@@ -11,6 +11,8 @@ from telha_queue.engines.long_filter import MAX_CACHED_FILTERS, bounded_cache, d
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.errors import InvalidArgument
 
+pytestmark = pytest.mark.quick
+
 PADDING = tuple((f"c{number}", True) for number in range(65))
 TEXTS = st.text("abé😀", min_size=1, max_size=3)
 

@@ -60,7 +60,6 @@ def calls_of(function, *arguments):
 @pytest.mark.parametrize(
     ("name", "fairness"), [*((name, "priority") for name in LIMITS), ("tight budget", "fair"), ("ordered", "fair")]
 )
-@pytest.mark.matrix(keep=["tight budget-priority"])
 def test_work_is_linear(name, fairness):
     small, large = (calls_of(drain, LIMITS[name], count, fairness) for count in (30, 120))
     assert large < 4.4 * small

@@ -9,6 +9,8 @@ from telha_queue._internal import _channel
 from telha_queue._internal._facade import NewJob, new_jobs
 from telha_queue._internal._wire import pack_new_jobs, unpack_new_jobs
 
+pytestmark = pytest.mark.quick
+
 
 def test_unpacked_specs_compare_and_hash_like_the_originals():
     specs = [JobSpec("embed", b"a"), JobSpec("mail", b"b", priority=3, idempotency_key="k")]

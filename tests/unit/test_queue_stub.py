@@ -4,8 +4,12 @@ import ast
 import inspect
 from pathlib import Path
 
+import pytest
+
 import telha_queue
 from telha_queue import Queue, Scope
+
+pytestmark = pytest.mark.quick
 
 STUB = ast.parse(Path(telha_queue.__file__).with_name("_internal").joinpath("_facade.pyi").read_text())
 METHODS = {

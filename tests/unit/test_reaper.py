@@ -12,6 +12,8 @@ from telha_queue.job import ReapReport
 from telha_queue.reaper import BUSY_JOBS, Reaper
 from telha_queue.testing import memory_queue
 
+pytestmark = pytest.mark.quick
+
 TIMEOUT_SECS = 20
 
 

@@ -50,6 +50,7 @@ def test_record_encoding_is_canonical(fields):
     assert encode_record(decode_record(value)) == reference.encode(reference.decode(value)) == value
 
 
+@pytest.mark.quick
 def test_record_is_version_byte_and_array(codec):
     encode, _ = codec
     value = encode(fresh())
@@ -60,6 +61,7 @@ def test_record_is_version_byte_and_array(codec):
     ]  # fmt: skip
 
 
+@pytest.mark.quick
 def test_only_merged_heartbeat_stores_count(codec):
     encode, decode = codec
     events = (JobEvent(1, "leased", "w1"), JobEvent(2, "extended", None, 3, 9))
@@ -72,11 +74,11 @@ WITH_TAIL = fresh(
     expires_at=NOW, progress=7, progress_text="a", durable_continuation=b"b", result=b"c", result_bytes=1,
     unique_key="d", unique_until=2, depends_on=b"e" * 32, dependency_policy=1, waits_for=b"f" * 16, held_not_before=3,
     has_dependents=1,
-    group="customer-7", cost=1200,
+    group="customer-7", cost=1200, replaced_by="newer",
 )  # fmt: skip
 
 
-@pytest.mark.parametrize("field_count", range(15, 37))
+@pytest.mark.parametrize("field_count", range(15, 38))
 def test_missing_trailing_fields_decode_as_defaults(codec, field_count):
     _, decode = codec
     complete = WITH_TAIL._replace(
@@ -87,6 +89,7 @@ def test_missing_trailing_fields_decode_as_defaults(codec, field_count):
     assert decoded == complete._replace(**absent)
 
 
+@pytest.mark.quick
 def test_trailing_null_fields_are_omitted(codec):
     encode, decode = codec
     names = RecordFields._fields[22:-1]
@@ -104,7 +107,7 @@ def test_trailing_null_fields_are_omitted(codec):
      ("result", "c"), ("result_bytes", 2**63), ("expires_at", "soon"), ("progress", -1),
      ("unique_key", b"d"), ("unique_until", 2**63), ("depends_on", b"e" * 15), ("dependency_policy", "hold"),
      ("waits_for", "f" * 16), ("held_not_before", -1), ("has_dependents", True), ("group", ""), ("group", b"g"),
-     ("group", "é" * 128), ("cost", -1), ("cost", 10**12 + 1), ("cost", "1")],
+     ("group", "é" * 128), ("cost", -1), ("cost", 10**12 + 1), ("cost", "1"), ("replaced_by", 1)],
 )  # fmt: skip
 def test_decode_rejects_invalid_trailing_field(codec, name, invalid):
     _, decode = codec
@@ -114,6 +117,7 @@ def test_decode_rejects_invalid_trailing_field(codec, name, invalid):
         decode(pack_record(values))
 
 
+@pytest.mark.quick
 def test_unknown_record_fields_are_preserved(codec):
     encode, decode = codec
     values = [*values_of(WITH_TAIL), "tag", None, -7, [True, [b"deep", 2**64 - 1]]]
@@ -122,6 +126,7 @@ def test_unknown_record_fields_are_preserved(codec):
     assert encode(decoded) == pack_record(values)
 
 
+@pytest.mark.quick
 def test_unknown_event_fields_are_preserved(codec):
     encode, decode = codec
     values = values_of(fresh())
@@ -132,6 +137,7 @@ def test_unknown_event_fields_are_preserved(codec):
     assert encode(decode(pack_record(values))) == pack_record(values)
 
 
+@pytest.mark.quick
 def test_decode_accepts_non_minimal_encodings(codec):
     _, decode = codec
     value = encode_record(fresh())
@@ -142,6 +148,7 @@ def test_decode_accepts_non_minimal_encodings(codec):
     assert decode(longer) == fresh()
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("version", [0, 2, 255])
 def test_unknown_version_is_distinguished_from_corruption(codec, version):
     _, decode = codec
@@ -151,6 +158,7 @@ def test_unknown_version_is_distinguished_from_corruption(codec, version):
         decode(bytes([version]) + b"whatever a newer release may write")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("state", JobState)
 def test_lease_fields_must_match_state(codec, state):
     _, decode = codec
@@ -202,6 +210,7 @@ def test_encode_rejects_invalid_record(codec, change):
         encode(fresh(**change))
 
 
+@pytest.mark.quick
 def test_corruption_error_names_field_without_its_value(codec):
     _, decode = codec
     values = values_of(fresh(payload=b"secret"))

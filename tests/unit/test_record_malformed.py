@@ -48,9 +48,9 @@ RICH = reference.encode(
 
 def with_tail(raw: bytes, count: int = 1) -> bytes:
     """Return a record with `raw` appended after the known fields and declared as `count` more fields."""
-    packed = reference.encode(fresh(cost=2))[1:]
-    assert packed[:3] == b"\xdc\x00\x25"
-    return b"\x01\xdc" + (37 + count).to_bytes(2) + packed[3:] + raw
+    packed = reference.encode(fresh(replaced_by="newer"))[1:]
+    assert packed[:3] == b"\xdc\x00\x26"
+    return b"\x01\xdc" + (38 + count).to_bytes(2) + packed[3:] + raw
 
 
 def with_field(name: str, raw: bytes) -> bytes:
@@ -121,6 +121,7 @@ def test_rejection_allocates_little_memory(raw, count):
         tracemalloc.stop()
 
 
+@pytest.mark.quick
 def test_maximum_nesting_depth_is_accepted():
     value = with_tail(b"\x91" * 7 + b"\xc0")
     assert decode_record(value) == reference.decode(value)
@@ -170,21 +171,25 @@ def test_malformed_known_field_is_rejected(name, raw):
     assert_both_reject(with_field(name, raw))
 
 
+@pytest.mark.quick
 def test_maximum_nesting_depth_is_accepted_in_event():
     value = with_field("events", b"\x91\x96\x01\xa1t\xc0\x01\x02" + b"\x91" * 5 + b"\xc0")
     assert decode_record(value) == reference.decode(value)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("raw", [b"", b"\x01", b"\x01\xc0", b"\x01\x90", b"\x01\x9e" + b"\xc0" * 14, b"\x01\x80"])
 def test_missing_or_short_field_array_is_rejected(raw):
     assert_both_reject(raw)
 
 
+@pytest.mark.quick
 def test_unknown_version_is_rejected_before_parsing():
     for version in {*range(256)} - {1}:
         assert_both_reject(bytes([version]) + b"\xc1", UnsupportedVersion)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("value", [SIMPLE, RICH], ids=["simple", "rich"])
 def test_truncation_and_trailing_bytes_are_rejected(value):
     for end in range(len(value)):
@@ -227,6 +232,7 @@ def test_codec_matches_reference_on_mutated_records():
     assert 0 < accepted < MUTANTS
 
 
+@pytest.mark.quick
 def test_job_record_rejects_malformed_value():
     key = encode_key(bytes(32), 0, 128, fresh().created_at, fresh().job_id)
     for value in (SIMPLE[:-1], SIMPLE + b"\xc0", b""):

@@ -10,6 +10,8 @@ from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.job import JobEvent, JobState
 from telha_queue.model.transitions import Command, Operation, Policy, Rejection, set_waits_for
 
+pytestmark = pytest.mark.quick
+
 MERGED_EVENTS = (*BASE_EVENTS, JobEvent(3, "extended", None, 4, 5))
 
 

@@ -41,7 +41,6 @@ ATTEMPTS_AND_CRASHES = [(0, 0), (3, 3), (4, 1), (MAX_ATTEMPTS, MAX_ATTEMPTS)]
 
 @pytest.mark.parametrize("state", JobState)
 @pytest.mark.parametrize("operation", Operation)
-@pytest.mark.matrix(keep=["*-pending"])
 def test_transition_guards_match_reference(state, operation):
     deadlines = DEADLINES if state == JobState.LEASED else [None]
     expiry_times = EXPIRY_TIMES if operation in CHECKS_EXPIRY else [None]
@@ -104,6 +103,9 @@ def test_random_transitions_match_reference(record, operation, arguments, is_hol
     worker_id, generation, detail, continuation, retryable, accept_late = arguments
     if is_holder:
         worker_id, generation = record.worker_id or record.reaped_worker_id or worker_id, record.lease_generation
+    if operation is Operation.RECORD_OUTCOME:  # which reads a dead_reason from this field
+        continuation = (b"", b"cancelled", b"poison")[len(continuation) % 3]
+        record = record._replace(lease_generation=0) if is_holder and record.state == JobState.PENDING else record
     now_us, ttl_us, delay_us = times
     command = Command(
         operation,
@@ -121,6 +123,7 @@ def test_random_transitions_match_reference(record, operation, arguments, is_hol
     step_both(record, command, now_us, policy)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("floor", [0, 7, 8, 9, 10**15, MAX_GENERATION])
 def test_generation_floor_applies_to_lease_and_late_completion(floor):
     policy = Policy(generation_floor=floor)
@@ -133,6 +136,7 @@ def test_generation_floor_applies_to_lease_and_late_completion(floor):
         assert late is Rejection.LEASE_CONFLICT if floor > 7 else late.state == JobState.COMPLETED
 
 
+@pytest.mark.quick
 def test_restore_ends_lease_without_using_attempt():
     before = job(JobState.LEASED, attempts=2)
     after = step_both(before, Command(Operation.RESTORE))
@@ -141,6 +145,7 @@ def test_restore_ends_lease_without_using_attempt():
     assert after.events[-1][:3] == (NOW, "restored", "w1")
 
 
+@pytest.mark.quick
 def test_lease_generation_cannot_overflow():
     lease = Command(Operation.LEASE, "w2", ttl_us=1)
     assert step_both(job(JobState.PENDING, lease_generation=MAX_GENERATION), lease) is Rejection.INVALID_TRANSITION
@@ -148,6 +153,7 @@ def test_lease_generation_cannot_overflow():
     assert last.lease_generation == MAX_GENERATION
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("operation", [Operation.EXTEND, Operation.CHECKPOINT, Operation.RELEASE, Operation.FAIL])
 def test_timestamps_saturate_at_max_time(operation):
     command = holder_command(operation, ttl_us=MAX_TIME_US, delay_us=MAX_TIME_US)
@@ -155,30 +161,35 @@ def test_timestamps_saturate_at_max_time(operation):
     assert MAX_TIME_US in (after.lease_deadline, after.not_before)
 
 
+@pytest.mark.quick
 def test_lease_grace_saturates_at_max_time():
     policy = Policy(lease_grace_us=MAX_TIME_US)
     assert step_both(job(JobState.LEASED), Command(Operation.REAP), MAX_TIME_US - 1, policy) is Rejection.NOT_DUE
     assert step_both(job(JobState.LEASED), Command(Operation.REAP), MAX_TIME_US, policy).state == JobState.PENDING
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("size", [0, 1, 9, 10, 255, 256, 65_536])
 def test_checkpoint_event_records_size(size):
     after = step_both(job(JobState.LEASED), holder_command(Operation.CHECKPOINT, continuation=bytes(size)))
     assert after.events[-1].detail == f"{size} bytes"
 
 
+@pytest.mark.quick
 def test_final_reap_event_names_worker():
     for worker_id in ("", "w1", "wörker" * 40, "x" * 70_000):
         record = job(JobState.LEASED, worker_id=worker_id, attempts=9)
         assert step_both(record, Command(Operation.REAP)).events[-1].detail == f"lease of {worker_id} expired"
 
 
+@pytest.mark.quick
 def test_empty_worker_id_does_not_match_absent_worker():
     late = Command(Operation.COMPLETE, "", 7, accept_late=True)
     assert step_both(job(JobState.PENDING), late) is Rejection.LEASE_CONFLICT
     assert step_both(job(JobState.PENDING, reaped_worker_id=""), late).state == JobState.COMPLETED
 
 
+@pytest.mark.quick
 def test_merged_heartbeat_count_at_limit():
     for count in (1, 2, MAX_ATTEMPTS - 1, MAX_ATTEMPTS, MAX_GENERATION):
         events = (*BASE_EVENTS, JobEvent(3, "extended", "why", count, 5))
@@ -187,6 +198,7 @@ def test_merged_heartbeat_count_at_limit():
         )
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("count", [0, 1, 2, 15, 16, 255, 256, 257, 258, 400])
 def test_event_trail_keeps_first_and_newest_events(count):
     events = tuple(JobEvent(at, "stats", f"line {at}") for at in range(count))
@@ -226,6 +238,7 @@ def test_long_event_trail_matches_reference():
     assert record.events_dropped > 0
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("name", ["lease_generation", "ttl_us", "delay_us", "cause"])
 def test_step_rejects_invalid_numbers(name):
     value = encode(job(JobState.LEASED))
@@ -237,6 +250,7 @@ def test_step_rejects_invalid_numbers(name):
             _codec.step(value, holder_command(Operation.EXTEND, **{name: bad}), NOW, Policy())
 
 
+@pytest.mark.quick
 def test_step_rejects_invalid_detail_and_continuation():
     value = encode(job(JobState.LEASED))
     with pytest.raises(InvalidArgument):
@@ -245,6 +259,7 @@ def test_step_rejects_invalid_detail_and_continuation():
         _codec.step(value, holder_command(Operation.CHECKPOINT, continuation="text"), NOW, Policy())
 
 
+@pytest.mark.quick
 def test_step_rejects_corrupt_record():
     with pytest.raises(CorruptRecord):
         _codec.step(encode(job(JobState.LEASED))[:-1], holder_command(Operation.EXTEND), NOW, Policy())

@@ -2,7 +2,11 @@
 
 import logging
 
+import pytest
+
 from telha_queue._internal.warn_once import MAX_SUBJECTS, WarnOnce
+
+pytestmark = pytest.mark.quick
 
 log = logging.getLogger("telha_queue")
 

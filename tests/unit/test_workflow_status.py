@@ -9,7 +9,7 @@ import pytest
 
 from telha_queue import Queue
 from telha_queue.data import Data
-from telha_queue.errors import InvalidArgument, PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import InvalidArgument, PermissionDenied
 from telha_queue.model.workflow_rows import Rows
 from telha_queue.render import workflows
 from telha_queue.render.text import timestamp
@@ -72,6 +72,7 @@ def test_status_follows_a_workflow_to_its_end(queue, clock):
     assert read_value(queue, run.job, 5) == b'"v2"'
 
 
+@pytest.mark.quick
 def test_running_workflow_is_past_its_last_stored_step(queue):
     long_workflow(queue, 2)
     lease = queue.lease_next(ACME, worker_id="w")
@@ -79,6 +80,7 @@ def test_running_workflow_is_past_its_last_stored_step(queue):
     assert read_status(queue, queue.fail(lease, "no", retryable=False)).activity == "stopped past step 2 (s2)"
 
 
+@pytest.mark.quick
 def test_backoff_and_cancellation_are_not_shown_as_a_wait(queue, clock):
     run = Ingest(queue, clock).run()
     queue.reschedule(ACME, run.job_id, delay_secs=0)
@@ -91,6 +93,7 @@ def test_backoff_and_cancellation_are_not_shown_as_a_wait(queue, clock):
     assert read_status(queue, run.job).open_step.duration_us == 250_000
 
 
+@pytest.mark.quick
 def test_children_are_listed_dead_and_unfinished_first(queue, clock):
     run = Ingest(queue, clock, pages=5).run(has_children=False)
     purged, completed, _, dead = queue.lease_many(ACME, 4, "embed", worker_id="w")
@@ -136,6 +139,7 @@ def test_pages_cover_each_step_once(queue, count, has_open_step):
     assert read_status(queue, job, count + 1).steps == []
 
 
+@pytest.mark.quick
 def test_ordinary_job_costs_one_read(queue, reads):
     assert read_status(queue, queue.enqueue(ACME, "mail")) is None
     assert reads == [0]
@@ -144,13 +148,14 @@ def test_ordinary_job_costs_one_read(queue, reads):
 def test_reads_are_bounded_for_many_steps_and_children(queue, reads):
     long_workflow(queue, 10_000)
     job = queue.release(queue.lease_next(ACME, worker_id="w"), delay_secs=60)
-    gather = Step(10_001, "gather", "all", 1, children=100_000, enqueued=100_000, completed=70_000)
+    gather = Step(10_001, "gather", "all", 1, children=100_000, enqueued=100_000, completed=70_000, generation=1)
     put_rows(queue, [(Rows(queue, ACME, job.job_id).open_step, encode_step(gather))])
     status = read_status(queue, job)
-    assert (status.last_step, status.activity) == (10_001, "waits for at most 30,000 of 100,000 children")
+    assert (status.last_step, status.activity) == (10_001, "waits for 30,000 of 100,000 children")
     assert sum(reads) < 260
 
 
+@pytest.mark.quick
 def test_large_values_are_not_kept(queue):
     job = long_workflow(queue, 20, b"1" * 1_000_000)  # more than one scan returns
     steps = read_status(queue, job).steps
@@ -158,6 +163,7 @@ def test_large_values_are_not_kept(queue):
     assert max(len(step.value.head) for step in steps) < 100_000
 
 
+@pytest.mark.quick
 def test_malformed_rows_are_reported_in_place(queue):
     job = hostile_workflow(queue)
     status = read_status(queue, job)
@@ -167,10 +173,10 @@ def test_malformed_rows_are_reported_in_place(queue):
     assert read_status(queue, job).steps[-1][:2] == (5, "unreadable")
 
 
-@pytest.mark.parametrize("error", [PermissionDenied, UnsupportedByEngine])
-def test_rows_that_cannot_be_read_leave_an_ordinary_job(queue, monkeypatch, error):
+@pytest.mark.quick
+def test_rows_that_cannot_be_read_leave_an_ordinary_job(queue, monkeypatch):
     def refuse(*args, **kwargs):
-        raise error("an older server")
+        raise PermissionDenied("the token cannot read")
 
     job = long_workflow(queue, 1)
     monkeypatch.setattr(Data, "scan", refuse)

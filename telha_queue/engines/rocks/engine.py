@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import threading
+import time
 from collections.abc import Mapping, Sequence
 from contextlib import AbstractContextManager
 from heapq import nlargest
@@ -12,7 +13,7 @@ from typing import Any
 from telha_queue._internal._rocks import Store, raise_if_forked
 from telha_queue._internal.green import green_library, poll
 from telha_queue.config import QueueConfig
-from telha_queue.engines.interface import Capabilities, Kinds, LimitKey, LimitSpec, OverrideSpec, Weights
+from telha_queue.engines.interface import Capabilities, Engine, Kinds, LimitKey, LimitSpec, OverrideSpec, Weights
 from telha_queue.engines.rocks import limit_rows
 from telha_queue.engines.rocks.fsck import check_meta_rows
 from telha_queue.engines.rocks.paths import prepare_directory, validate_path
@@ -22,15 +23,17 @@ from telha_queue.engines.rocks.snapshots import take_snapshot
 from telha_queue.engines.rules import owned_rows
 from telha_queue.engines.rules import settings as setting_rules
 from telha_queue.engines.rules.workers import WorkerRegistry
+from telha_queue.errors import TooBusy
 from telha_queue.job import JobRecords, id_range
 from telha_queue.reports import FsckReport, Pause, Setting, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, warn_if_lookalike
 
 SETTING_PREFIX = b"setting:"
 _MAX_SETTING_ROWS = 1000
+_FORGET_SECS, _FORGET_POLL_SECS = 10, 0.01
 
 
-class RocksEngine(Store):
+class RocksEngine(Store, Engine):
     """Stores jobs in a RocksDB directory. Most `Engine` methods are inherited from `Store` in ext/_rocks.pyx."""
 
     capabilities = Capabilities(durable=True, single_owner=True, native_keeper=True)
@@ -85,6 +88,17 @@ class RocksEngine(Store):
     def scope_of(self, scope: bytes) -> Scope:
         return self._scopes.get(scope, self)
 
+    def forget_scope(self, scope: bytes) -> None:
+        self._scopes.delete(scope, self)
+        # A receipt is busy during its client's call, and a consistency check keeps the rows that it can see.
+        deadline = time.monotonic() + _FORGET_SECS
+        while self.erase_receipts(scope) or self.read_property(0, b"rocksdb.num-snapshots"):
+            if time.monotonic() > deadline:
+                raise TooBusy("a long call, such as fsck, still needs the deleted rows; erase the scope again later")
+            time.sleep(_FORGET_POLL_SECS)
+        self.rewrite_files()
+        self.reopen()  # replaces the MANIFEST, which has the first and last key of each former file
+
     def list_by_id_prefix(self, scope: bytes | None, id_prefix: str, before: bytes, limit: int) -> JobRecords:
         return self.list_id_range(scope, *id_range(id_prefix, before), limit)
 
@@ -93,8 +107,8 @@ class RocksEngine(Store):
         owners = (job for each in scopes for job in self.list_key_owner(each, idempotency_key))
         return nlargest(limit, (job for job in owners if job.job_id.bytes < before), key=lambda job: job.job_id)
 
-    def key_owners(self, scope: bytes, keys: Sequence[str]) -> JobRecords:
-        return [job for key in keys for job in self.list_key_owner(scope, key)]
+    def key_owners(self, scope: bytes, idempotency_keys: Sequence[str]) -> JobRecords:
+        return [job for key in idempotency_keys for job in self.list_key_owner(scope, key)]
 
     def paused(self, now_us: int) -> list[Pause]:
         return read_pauses(self, self.scope_of, now_us)

@@ -37,6 +37,12 @@ class ScopeCache:
         self._clear_if_full()
         self._scopes[key] = scope_as_stored(key, name)
 
+    def delete(self, key: bytes, store: Store) -> None:
+        """Delete a name from the store and the cache."""
+        if (name := _stored_name(key, store)) is not None:
+            store.delete_meta_row(PREFIX + key, name.encode())
+        self._scopes.pop(key, None)
+
     def _clear_if_full(self) -> None:
         if len(self._scopes) >= _MAX_CACHED_SCOPES:
             self._scopes.clear()
