@@ -18,18 +18,33 @@ from typing import Any, NamedTuple, Protocol
 
 from telha_queue._internal._facade import LeaseToken as LeaseToken
 from telha_queue._internal._facade import NewJob as NewJob
+from telha_queue._internal._facade import token as token_of
 from telha_queue._internal._keeper import Renewer
+from telha_queue.engines.lease_status import read_statuses
 from telha_queue.engines.long_filter import LongFilter
-from telha_queue.job import Cause, Exact, JobRecord, JobState, ReapReport, Recovered
+from telha_queue.errors import CorruptRecord, JobNotFound, PermissionDenied, UnsupportedByEngine
+from telha_queue.job import (
+    FINISHED_STATES,
+    ID_BYTES,
+    LAST_ID,
+    Cause,
+    Exact,
+    JobRecord,
+    JobState,
+    LeaseStatus,
+    ReapReport,
+    Recovered,
+)
 from telha_queue.job import JobRecords as JobRecords
 from telha_queue.job import Outcomes as Outcomes
 from telha_queue.model.transitions import Command, Operation
-from telha_queue.reports import Changes, FsckReport, Pause, Setting, SnapshotReport, WorkerInfo
-from telha_queue.scope import Scope
+from telha_queue.reports import Changes, EraseReport, FsckReport, Pause, Setting, SnapshotReport, WorkerInfo
+from telha_queue.scope import SCOPE_BYTES, Scope
 
 MAX_LEASE_BYTES = 2**40  # larger than any batch, so effectively unlimited
 UNFENCED = frozenset({Operation.RETRY, Operation.CANCEL, Operation.RESCHEDULE})
 """The operations of `Engine.update` that need no lease."""
+_HELD_PAGE_JOBS = 32  # a record can have two checkpoints of 1 MiB
 
 Kinds = tuple[tuple[str, bool], ...] | None
 """A kind filter: (text, is_exact) pairs, or None for all kinds. One of more than 64 pairs is a `LongFilter`."""
@@ -71,12 +86,15 @@ def unfenced(scope: bytes, job_id: bytes) -> LeaseToken:
 
 
 class Capabilities(NamedTuple):
-    """Optional engine features. The conformance suite skips tests based on these, never on an engine's name."""
+    """How engines differ. Callers and the conformance suite test these, never an engine's class or attributes.
+
+    A server wraps its engine in a proxy, which `isinstance` would not see through.
+    """
 
     durable: bool
     """Jobs survive a restart."""
     single_owner: bool
-    """Only one process can open the store at a time."""
+    """This process has a queue directory open, which no other can open meanwhile."""
     native_keeper: bool = False
     """`renewer` is supported, so a native thread can renew leases on the system clock without the GIL."""
     wakes_when_due: bool = False
@@ -86,7 +104,13 @@ class Capabilities(NamedTuple):
     networked: bool = False
     """Calls may cross a network, so concurrent calls can be faster than consecutive batches."""
     throttles: bool = False
-    """The engine is a `ThrottlingEngine`, which runs `Queue.throttle` as one call."""
+    """`throttle` is supported, and runs `Queue.throttle` as one call."""
+    erases: bool = False
+    """`erase` is supported, and replaces `forget_scope`."""
+    has_database: bool = False
+    """The engine is a `PostgresEngine`, with `database` and its other members."""
+    reads_finished: bool = False
+    """`finished_among` is one call, so that a thread can serve many waits for results. See `ANY_JOB`."""
 
 
 class FailureInfo(NamedTuple):
@@ -170,8 +194,29 @@ class OverrideSpec(NamedTuple):
     waiting: int | None = None
 
 
+class HintChannel(Protocol):
+    """Carries the hints of facade/hints.py, which a key ties to a job. It stores nothing, and may lose any of them."""
+
+    def request(self, keys: Sequence[bytes]) -> None:
+        """Make `is_requested` true for these keys, in all processes, for at least `REQUEST_SECS`."""
+
+    def is_requested(self, key: bytes) -> bool:
+        """Return whether a key has a request. One from another process may be noticed a little late."""
+
+    def send(self, key: bytes) -> None:
+        """Pass a hint to the `wait` of all processes."""
+
+    def wait(self, ticket: int, timeout_us: int) -> tuple[int, list[bytes]]:
+        """Return a new ticket and the hints since an earlier one, waiting for the first. May return early.
+
+        With 0 or an unknown ticket, the result has all recent hints.
+        """
+
+
 class Engine(Protocol):
-    """A thread-safe job store. After `close`, operations raise StoreClosed.
+    """The base class of all engines: a thread-safe job store. After `close`, operations raise StoreClosed.
+
+    An engine must implement each method that has only a docstring. The others are defaults, which it may replace.
 
     An operation on a specific job raises JobNotFound if the scope has no such job. Archived jobs are found and updated
     like live ones.
@@ -182,6 +227,13 @@ class Engine(Protocol):
     """
 
     capabilities: Capabilities
+    database: Any = None
+    """The `Database` of an engine with `Capabilities.has_database`."""
+
+    @property
+    def client_identity(self) -> str:
+        """Equal for clients of one server or database that may use the same leases, else empty. May have a secret."""
+        return ""
 
     # Enqueueing and leasing
 
@@ -271,6 +323,10 @@ class Engine(Protocol):
         jobs or none are returned. There is at least one token.
         """
 
+    def throttle(self, token: LeaseToken, delay_us: int, limit: str | None, now_us: int) -> JobRecord:
+        """Run `Queue.throttle` in a server, with the rights of the client. Requires `Capabilities.throttles`."""
+        raise UnsupportedByEngine("only a server throttles in one call")
+
     # Transactions and application data
 
     def transact(
@@ -332,6 +388,37 @@ class Engine(Protocol):
 
     def list_by_key(self, scope: bytes | None, idempotency_key: str, before: bytes, limit: int) -> JobRecords:
         """Return each scope's last owner of an idempotency key if its id is below `before`, highest id first."""
+
+    def key_owners(self, scope: bytes, idempotency_keys: Sequence[str]) -> JobRecords:
+        """Return the last owner of each of the distinct keys that has one, in the order of the keys."""
+        return [job for key in idempotency_keys for job in self.list_by_key(scope, key, LAST_ID, 1)]
+
+    def check_leases(self, tokens: Sequence[LeaseToken]) -> builtins.list[LeaseStatus]:
+        """Return the status of each of at least one lease."""
+        return read_statuses(lambda scope, job: self.find(job) if scope is None else self.get(scope, job), tokens)
+
+    def held_leases(self, scope: bytes | None, holder: str) -> builtins.list[LeaseToken]:
+        """Return the leases whose worker id ends with `holder`."""
+        leases: builtins.list[LeaseToken] = []
+        after = None
+        while page := self.list(scope, JobState.LEASED, None, _HELD_PAGE_JOBS, after):
+            leases += (token_of(job) for job in page if (job.worker_id or "").endswith(holder))
+            after = page[-1].key
+        return leases
+
+    def finished_among(self, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
+        """Given any earlier key of each job, return the finished ones by index, and None for those it cannot read."""
+        found: dict[int, JobRecord | None] = {}
+        by_job: dict[tuple[bytes, bytes], builtins.list[int]] = {}
+        for index, key in enumerate(keys):
+            by_job.setdefault((key[:SCOPE_BYTES], key[-ID_BYTES:]), []).append(index)
+        for (scope, job_id), indexes in by_job.items():
+            try:
+                if (record := self.get(scope, job_id)).state in FINISHED_STATES:
+                    found.update(dict.fromkeys(indexes, record))
+            except (JobNotFound, CorruptRecord, PermissionDenied):
+                found.update(dict.fromkeys(indexes))
+        return found
 
     def dependents(self, scope: bytes, job_id: bytes, limit: int, after: bytes | None) -> JobRecords:
         """Return the live and archived dependents of a job in id order, starting after the id `after`."""
@@ -414,6 +501,18 @@ class Engine(Protocol):
 
     def last_seen_us(self) -> int:
         """Return the latest time recorded in the store, or 0 if it is empty. The queue's clock starts from it."""
+
+    def sync_clock(self) -> None:
+        """Catch up with the clock of the process that owns the store, if that is another one."""
+        return
+
+    def save_clock(self, at_us: int) -> None:
+        """Store a time that a directory's clock does not fall below after a crash."""
+        return
+
+    def hint_channel(self) -> HintChannel | None:
+        """Return this process's channel for hints, or None if they do not pass between processes. Does not block."""
+        return None
 
     # Operator actions
 
@@ -538,10 +637,30 @@ class Engine(Protocol):
         repeated id gets the same outcome each time.
         """
 
+    def forget_scope(self, scope: bytes) -> None:
+        """Delete the name of a scope that has been emptied, and the copies of its deleted rows that the engine can."""
+        raise UnsupportedByEngine("only the process that has the store open can forget a scope")
+
+    def erase(self, scope: bytes, dry_run: bool) -> EraseReport:
+        """Run `Queue.erase` in the process that has the store open. Requires `Capabilities.erases`."""
+        raise UnsupportedByEngine("this engine has no other process to erase a scope in")
+
     def archived_estimate(self) -> int:
         """Estimate the number of archived jobs without scanning."""
 
     # Storage maintenance
+
+    def directory(self) -> bytes | None:
+        """Return the current path of an exclusive or shared queue, or None for any other."""
+        return None
+
+    def describe_owner(self) -> dict[str, Any] | None:
+        """Return `describe_process` of a shared queue's owner, or None for any other queue."""
+        return None
+
+    def count_repeats(self, counted: int) -> None:
+        """Tell a compiled store the thread's `repeats.Counted`, because it cannot read a context variable."""
+        return
 
     def flush(self) -> None:
         """Make all acknowledged writes durable."""
@@ -556,6 +675,7 @@ class Engine(Protocol):
     @property
     def recovered(self) -> Recovered | None:
         """The data loss found when the store was opened in recovery mode, or None."""
+        return None
 
     def fsck(self, repair: bool) -> FsckReport:
         """Check the consistency of all rows as of one point in time, and optionally repair them.
@@ -565,9 +685,11 @@ class Engine(Protocol):
 
     def snapshot(self, directory: str | os.PathLike[str]) -> SnapshotReport:
         """Write a consistent copy of the store to a new directory. Raises UnsupportedByEngine if it has no files."""
+        raise UnsupportedByEngine("snapshots require a queue in a directory")
 
     def renewer(self) -> Renewer:
         """Return the handle through which a native keeper renews leases. Requires `Capabilities.native_keeper`."""
+        raise UnsupportedByEngine("the native lease keeper requires a queue in a directory")
 
     def close(self) -> None:
         """Wake waiters, wait for running calls and release all resources. Idempotent."""

@@ -2,26 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
-from telha_queue.engines.interface import Engine, LeaseToken
-from telha_queue.engines.optional import checks_leases
+from telha_queue._internal._facade import LeaseToken
 from telha_queue.errors import CorruptRecord, JobNotFound
 from telha_queue.job import JobRecord, LeaseStatus
 
-_LEASE_ENDS = frozenset(["completed", "failed", "released", "reaped", "restored", "dead", "cancelled"])
+LEASE_ENDS = frozenset(["completed", "failed", "released", "reaped", "restored", "dead", "cancelled"])
+"""The events that end a lease."""
+
+Read = Callable[[bytes | None, bytes], JobRecord]
+"""Looks up a job by its scope, if known, and its id."""
 
 
-def check_leases(engine: Engine, tokens: Sequence[LeaseToken]) -> list[LeaseStatus]:
-    """Return the status of each lease, in one call if the jobs are in another process."""
-    if tokens and checks_leases(engine):
-        return engine.check_leases(tokens)
+def read_statuses(read: Read, tokens: Sequence[LeaseToken]) -> list[LeaseStatus]:
+    """Return the status of each lease."""
     by_job: dict[tuple[bytes | None, bytes], list[int]] = {}
     for index, token in enumerate(tokens):
         by_job.setdefault((token.scope, token.job_id), []).append(index)
     statuses: dict[int, LeaseStatus] = {}
     for indexes in by_job.values():  # each record is read once, and only one is in memory
-        statuses.update(zip(indexes, _read_statuses(engine, [tokens[index] for index in indexes]), strict=True))
+        statuses.update(zip(indexes, _of_one_job(read, [tokens[index] for index in indexes]), strict=True))
     return [statuses[index] for index in range(len(tokens))]
 
 
@@ -32,7 +33,7 @@ def status_of(token: LeaseToken, job: JobRecord) -> LeaseStatus:
         return "held"
     end = None
     for event in reversed(job.events):
-        if event.transition in _LEASE_ENDS:
+        if event.transition in LEASE_ENDS:
             end = event.transition
         elif event.transition == "leased":
             if not later_leases:
@@ -43,11 +44,10 @@ def status_of(token: LeaseToken, job: JobRecord) -> LeaseStatus:
     return "cancelled" if end == "cancelled" and job.events_dropped and not later_leases else "lost"
 
 
-def _read_statuses(engine: Engine, tokens: list[LeaseToken]) -> list[LeaseStatus]:
+def _of_one_job(read: Read, tokens: list[LeaseToken]) -> list[LeaseStatus]:
     """Return the statuses of leases on one job."""
-    scope, job_id = tokens[0].scope, tokens[0].job_id
     try:
-        job = engine.find(job_id) if scope is None else engine.get(scope, job_id)
+        job = read(tokens[0].scope, tokens[0].job_id)
     except JobNotFound:
         return ["missing"] * len(tokens)
     except CorruptRecord:

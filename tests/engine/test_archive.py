@@ -9,6 +9,8 @@ from telha_queue.errors import InvalidTransition, JobNotFound, LeaseConflict
 from telha_queue.job import JobSpec, JobState, Lease
 from tests.stats_checks import assert_stats_match
 
+pytestmark = pytest.mark.quick
+
 HOUR = 3600
 RETENTION = {"archive_after_secs": HOUR, "purge_after_secs": 10 * HOUR}
 

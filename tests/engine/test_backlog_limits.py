@@ -8,7 +8,7 @@ from named_jobs import ACME, GLOBEX, add, lease_all, names
 from telha_queue import JobSpec, JobState, Unique
 from telha_queue.errors import BacklogFull
 
-pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*"])
+pytestmark = pytest.mark.quick
 
 
 def test_full_backlog_rejects_only_its_own_key(queue, assert_rejected):
@@ -29,7 +29,12 @@ def test_batch_is_rejected_per_job_unless_atomic(queue, assert_rejected, group):
     specs = [JobSpec(kind, group=group) for kind in "aaab"]
     with assert_rejected(queue, BacklogFull):
         queue.enqueue_many(ACME, specs, atomic=True)
-    assert [isinstance(item, BacklogFull) for item in queue.enqueue_many(ACME, specs)] == [False, False, True, False]
+    assert [isinstance(item, BacklogFull) for item in queue.enqueue_many(ACME, specs, atomic=False)] == [
+        False,
+        False,
+        True,
+        False,
+    ]
 
 
 def test_calls_that_add_no_pending_job_are_accepted(queue):
@@ -48,7 +53,9 @@ def test_rejected_replacement_cancels_nothing(queue, rows):
     add(queue, "a", group="g", unique=Unique("u"))
     add(queue, "b", group="h")
     before = rows(queue)
-    (outcome,) = queue.enqueue_many(ACME, [JobSpec("sync", group="h", unique=Unique("u", on_conflict="replace"))])
+    (outcome,) = queue.enqueue_many(
+        ACME, [JobSpec("sync", group="h", unique=Unique("u", on_conflict="replace"))], atomic=False
+    )
     assert isinstance(outcome, BacklogFull)
     assert rows(queue) == before
 
@@ -79,7 +86,7 @@ def test_transaction_counts_its_updates_first(queue, assert_rejected):
 
 def test_concurrent_producers_fill_the_backlog_exactly(queue, run_concurrently, reopen):
     queue.set_limit("backlog", waiting=25)
-    run_concurrently(*[lambda: [queue.enqueue_many(ACME, [JobSpec("sync")] * 2) for _ in range(5)]] * 4)
+    run_concurrently(*[lambda: [queue.enqueue_many(ACME, [JobSpec("sync")] * 2, atomic=False) for _ in range(5)]] * 4)
     assert queue.counts()[JobState.PENDING] == 25
     with pytest.raises(BacklogFull):
         reopen(queue).enqueue(ACME, "sync")

@@ -8,6 +8,8 @@ from telha_queue.errors import InvalidArgument, InvalidType, JobNotFound, LeaseC
 from telha_queue.job import JobSpec, JobState, Lease
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 

@@ -10,6 +10,8 @@ from telha_queue.errors import InvalidArgument, InvalidType, JobNotFound, LeaseC
 from telha_queue.job import Exact, JobSpec, JobState, Lease
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 
@@ -52,7 +54,7 @@ BAD_SPECS = (JobSpec(""), JobSpec("embed", priority=256), "embed", ("embed", b""
 
 def test_invalid_spec_does_not_affect_rest_of_batch(queue):
     for bad in BAD_SPECS:
-        first, error, last = queue.enqueue_many(ACME, [JobSpec("embed"), bad, JobSpec("index")])
+        first, error, last = queue.enqueue_many(ACME, [JobSpec("embed"), bad, JobSpec("index")], atomic=False)
         assert isinstance(error, InvalidArgument)
         assert str(error).startswith("job 1: ")
         assert [queue.get(ACME, job.job_id).kind for job in (first, last)] == ["embed", "index"]
@@ -60,7 +62,7 @@ def test_invalid_spec_does_not_affect_rest_of_batch(queue):
 
 
 def test_batch_of_invalid_specs_stores_nothing(queue, assert_rejected):
-    outcomes = queue.enqueue_many(ACME, BAD_SPECS)
+    outcomes = queue.enqueue_many(ACME, BAD_SPECS, atomic=False)
     assert [type(error) for error in outcomes] == [InvalidArgument, InvalidArgument, *[InvalidType] * 3]
     assert queue.list() == []
 

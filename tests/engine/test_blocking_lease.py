@@ -15,6 +15,8 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import START_US
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 

@@ -7,8 +7,6 @@ from named_jobs import ACME, GLOBEX, add, add_priced, lease_all, lease_singly, l
 
 from telha_queue import Scope
 
-pytestmark = pytest.mark.matrix(keep=["rocks*"])
-
 A, B, C = sorted(map(Scope.named, ("acme", "globex", "initech")), key=lambda scope: scope.key)
 
 
@@ -131,6 +129,23 @@ def test_waiter_wakes_when_the_job_ahead_steps_aside(queue, assert_wakes, kind, 
     (ahead,) = add_priced(queue, "x80", GLOBEX, kind)
     add_priced(queue, "b10")
     assert names(assert_wakes(None, "sync", lambda: remove(queue, ahead))) == "b10"
+
+
+def test_waiter_is_due_when_a_cheaper_job_of_another_scope_is_resumed(queue, clock):
+    """That job then comes first, so the budget no longer keeps room for the expensive one."""
+    if queue._engine.capabilities.has_database:
+        pytest.skip("a waiter on PostgreSQL finds the job by polling")
+    queue.set_limit("llm", cost_rate=(100, 60))
+    add_priced(queue, "a50")
+    lease_all(queue)
+    queue.pause(B, duration_secs=2)
+    add_priced(queue, "p10", B)
+    add_priced(queue, "x80", C)
+    add_priced(queue, "w10", A)
+    assert queue.lease_many(A, 10, worker_id="w") == []
+    assert queue.next_due(A, None, queue.ready_ticket(A)) == queue.now_us() + 2_000_000
+    clock.advance(secs=2)
+    assert names(queue.lease_many(A, 10, worker_id="w")) == "w10"
 
 
 def test_new_first_job_reopens_a_key(queue, assert_wakes):

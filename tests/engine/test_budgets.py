@@ -11,8 +11,6 @@ from telha_queue.config import WAKE_KIND
 from telha_queue.errors import InvalidArgument, LeaseConflict
 from telha_queue.limits import MAX_BUDGET, MAX_COST, Limit, LimitUsage, WaitReason
 
-pytestmark = pytest.mark.matrix(keep=["rocks*"])
-
 
 def used(queue, name="llm"):
     return sum(usage.cost for usage in queue.limit_usage(name))

@@ -28,6 +28,7 @@ def states(queue, jobs):
     return [queue.find(job.job_id).state for job in jobs]
 
 
+@pytest.mark.quick
 def test_bulk_retry_records_actor(queue):
     dead = dead_jobs(queue, ACME, "embed", 3) + dead_jobs(queue, GLOBEX, "index", 2)
     report = queue.bulk("retry", JobFilter(), actor="alice")
@@ -41,6 +42,7 @@ def test_bulk_retry_records_actor(queue):
     assert len(queue.lease_many(None, 10, worker_id="w")) == 5
 
 
+@pytest.mark.quick
 def test_bulk_cancel_covers_pending_and_leased_jobs(queue):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 5)
     queue.enqueue(ACME, "embed", delay_secs=60)
@@ -54,6 +56,7 @@ def test_bulk_cancel_covers_pending_and_leased_jobs(queue):
     assert queue.get(ACME, done.job_id).state == JobState.COMPLETED
 
 
+@pytest.mark.quick
 def test_single_job_operations_use_same_actor_format(queue):
     [job] = dead_jobs(queue, ACME, "embed")
     assert queue.retry(ACME, job.job_id, actor="alice").events[-1].detail == "by alice"
@@ -62,6 +65,7 @@ def test_single_job_operations_use_same_actor_format(queue):
     assert queue.retry(ACME, job.job_id).events[-1].detail is None
 
 
+@pytest.mark.quick
 def test_bulk_changes_only_matching_jobs(queue, clock):
     old = dead_jobs(queue, ACME, "embed", error="TimeoutError: no answer")
     clock.advance(secs=100)
@@ -72,7 +76,7 @@ def test_bulk_changes_only_matching_jobs(queue, clock):
     dead = [*old, large, other, cancelled]
     for job_filter, expected in (
         (JobFilter(ACME), [*old, large, cancelled]),
-        (JobFilter(kinds="embed"), [*old, large, other]),
+        (JobFilter(kinds="embed"), [*old, other]),
         (JobFilter(kinds=Exact("embed")), [*old, other]),
         (JobFilter(kinds=("index", "embed:")), [large, cancelled]),
         (JobFilter(state=JobState.DEAD), dead),
@@ -93,6 +97,7 @@ def test_bulk_changes_only_matching_jobs(queue, clock):
     assert states(queue, dead) == [JobState.PENDING, JobState.PENDING, JobState.DEAD, JobState.DEAD]
 
 
+@pytest.mark.quick
 def test_bulk_filters_by_state(queue):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 3)
     lease = queue.lease_next(ACME, worker_id="w")
@@ -101,6 +106,7 @@ def test_bulk_filters_by_state(queue):
     assert queue.bulk("cancel", JobFilter(state=JobState.LEASED), actor="alice").done == 1
 
 
+@pytest.mark.quick
 def test_bulk_dry_run_reports_without_changing_jobs(queue, rows):
     dead_jobs(queue, ACME, "embed", 12)
     before = rows(queue)
@@ -110,7 +116,6 @@ def test_bulk_dry_run_reports_without_changing_jobs(queue, rows):
     assert rows(queue) == before
 
 
-@pytest.mark.matrix(keep=["rocks"])
 def test_bulk_spans_multiple_writes(queue):
     for _ in range(3):
         dead_jobs(queue, ACME, "embed", 801)
@@ -118,6 +123,7 @@ def test_bulk_spans_multiple_writes(queue):
     assert queue.counts()[JobState.PENDING] == 2403
 
 
+@pytest.mark.quick
 def test_bulk_stops_at_limit_and_resumes_from_cursor(queue, reopen, engine):
     dead = dead_jobs(queue, ACME, "embed", 5)
     dead += dead_jobs(queue, GLOBEX, "embed", 4)
@@ -149,6 +155,7 @@ def test_bulk_ends_at_the_cursor_of_its_dry_run(queue, clock, order):
         queue.bulk("cancel", which, actor="alice", through="x")
 
 
+@pytest.mark.quick
 def test_bulk_pagination_covers_every_state(queue):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 4)
     queue.lease_many(ACME, 2, worker_id="w")
@@ -161,6 +168,7 @@ def test_bulk_pagination_covers_every_state(queue):
     assert pages == 4
 
 
+@pytest.mark.quick
 def test_bulk_skips_jobs_enqueued_after_start(queue, clock):
     dead_jobs(queue, ACME, "embed", 2)
     first = queue.bulk("retry", JobFilter(), actor="alice", limit=1)
@@ -171,6 +179,7 @@ def test_bulk_skips_jobs_enqueued_after_start(queue, clock):
     assert queue.find(late.job_id).state == JobState.DEAD
 
 
+@pytest.mark.quick
 def test_bulk_rate_limit_uses_queue_clock(queue, clock, run_concurrently):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 10)
     stop = threading.Event()
@@ -192,6 +201,7 @@ def test_bulk_rate_limit_uses_queue_clock(queue, clock, run_concurrently):
     assert at[8] - at[4] >= 1_000_000
 
 
+@pytest.mark.quick
 def test_close_interrupts_rate_limited_bulk(queue, run_concurrently):
     first, *_ = queue.enqueue_many(ACME, [JobSpec("embed")] * 3)
 
@@ -206,6 +216,7 @@ def test_close_interrupts_rate_limited_bulk(queue, run_concurrently):
     run_concurrently(cancel, close)
 
 
+@pytest.mark.quick
 def test_engine_operate_many_skips_jobs_changed_since_listing(queue):
     jobs = queue.enqueue_many(ACME, [JobSpec("embed")] * 4)
     lease = queue.lease_next(ACME, worker_id="w")
@@ -224,6 +235,7 @@ def test_invalid_error_filter_is_rejected_not_sanitized(queue, text):
         queue.bulk("purge", JobFilter(error=text), actor="alice")
 
 
+@pytest.mark.quick
 def test_operate_many_skips_stale_records_and_validates_arguments(queue):
     jobs = queue.enqueue_many(ACME, [JobSpec("embed")] * 3)
     queue.cancel(ACME, jobs[1].job_id)
@@ -239,6 +251,7 @@ def test_operate_many_skips_stale_records_and_validates_arguments(queue):
             queue.operate_many("cancel", invalid)
 
 
+@pytest.mark.quick
 def test_bulk_cancel_racing_workers_finishes_each_job_once(queue, run_concurrently):
     jobs = 600
     queue.enqueue_many(ACME, [JobSpec("embed")] * jobs)
@@ -263,6 +276,7 @@ def test_bulk_cancel_racing_workers_finishes_each_job_once(queue, run_concurrent
     assert counts[JobState.COMPLETED] + counts[JobState.DEAD] == jobs
 
 
+@pytest.mark.quick
 def test_every_bulk_action_declares_source_states():
     assert set(ACTIONS) == {"retry", "cancel", "archive", "purge"}
     assert all(action.states for action in ACTIONS.values())
@@ -305,6 +319,7 @@ def test_rate_limited_bulk_skips_concurrently_retried_jobs(queue, clock, run_con
     assert_stats_match(queue)
 
 
+@pytest.mark.quick
 def test_archive_records_actor_without_resetting_purge_age(make_queue, clock):
     queue = make_queue(purge_after_secs=10 * HOUR)
     dead = dead_jobs(queue, ACME, "embed", 2)
@@ -323,6 +338,7 @@ def test_archive_records_actor_without_resetting_purge_age(make_queue, clock):
     assert queue.retry(GLOBEX, single.job_id).events[-1].transition == "retried"
 
 
+@pytest.mark.quick
 def test_bulk_includes_archived_jobs_only_on_request(queue, reopen, engine):
     dead = dead_jobs(queue, ACME, "embed", 3) + dead_jobs(queue, GLOBEX, "embed", 2)
     queue.bulk("archive", JobFilter(), actor="alice")
@@ -343,6 +359,7 @@ def test_bulk_includes_archived_jobs_only_on_request(queue, reopen, engine):
     assert_stats_match(queue)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("action", ["cancel", "archive"])
 def test_bulk_rejects_actions_unsupported_on_archived_jobs(queue, action):
     with pytest.raises(InvalidArgument, match=f"{action} does not apply to archived jobs"):

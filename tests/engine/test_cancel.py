@@ -10,6 +10,8 @@ from telha_queue.errors import InvalidArgument, InvalidTransition, JobNotFound, 
 from telha_queue.job import JobSpec, JobState, ReapReport
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 
@@ -18,7 +20,8 @@ def test_cancel_marks_pending_job_dead_with_reason(queue, clock):
     job = queue.enqueue(ACME, "embed", b"x", delay_secs=60)
     clock.advance(secs=5)
     dead = queue.cancel(ACME, job.job_id, "a typo")
-    assert (dead.state, dead.dead_reason, dead.not_before, dead.attempts) == (JobState.DEAD, "cancelled", None, 0)
+    assert (dead.state, dead.dead_reason, dead.attempts) == (JobState.DEAD, "cancelled", 0)
+    assert dead.not_before == job.not_before  # for a retry
     assert dead.events[-1][:3] == (clock(), "cancelled", "a typo")
     assert queue.get(ACME, job.job_id) == dead
     clock.advance(secs=60)

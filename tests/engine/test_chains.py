@@ -8,6 +8,8 @@ from telha_queue.errors import InvalidArgument, LeaseConflict
 from telha_queue.job import JobSpec, JobState, Lease
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 SUCCESSORS = [JobSpec("embed", b"page 1"), JobSpec("embed", b"page 2", idempotency_key="page 2", delay_secs=5)]
 

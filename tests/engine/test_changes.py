@@ -10,6 +10,8 @@ from telha_queue import JobSpec, JobState, Scope
 from telha_queue.errors import ChangesLost, ChangesNotKept, InvalidArgument, LeaseConflict
 from tests.stats_checks import all_jobs, run_transaction
 
+pytestmark = pytest.mark.quick
+
 ACME, OTHER = Scope.named("acme"), Scope.named("other")
 
 
@@ -66,7 +68,9 @@ def test_feed_records_transitions_in_order_without_heartbeats(queue, clock):
 
 def test_feed_records_batches_per_job_and_omits_rejected_calls(queue):
     after = queue.keep_changes()
-    queue.enqueue_many(ACME, [JobSpec("a"), JobSpec("b", idempotency_key="k"), JobSpec("c", idempotency_key="k")])
+    queue.enqueue_many(
+        ACME, [JobSpec("a"), JobSpec("b", idempotency_key="k"), JobSpec("c", idempotency_key="k")], atomic=False
+    )
     one, two = queue.lease_many(ACME, 2, worker_id="w")
     queue.complete(one)
     with pytest.raises(LeaseConflict):

@@ -7,6 +7,8 @@ import pytest
 from telha_queue.job import JobState
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 

@@ -10,6 +10,8 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import START_US, ManualClock
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 HOUR_US = 3_600_000_000
 MAX_TIME_US = 2**63 - 1

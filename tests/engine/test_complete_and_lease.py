@@ -11,6 +11,8 @@ from telha_queue.job import JobSpec, JobState, Lease
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 

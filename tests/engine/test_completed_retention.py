@@ -10,6 +10,8 @@ from telha_queue.errors import ConfigError, JobNotFound
 from telha_queue.reports import Setting
 from telha_queue.search import JobFilter
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 NAME = "purge_completed_after_secs"
 

@@ -8,7 +8,8 @@ from named_jobs import ACME, add, lease_all, names
 from telha_queue.config import CONTROL_KINDS, SCHEDULE_KIND, SIGNAL_KIND, WAKE_KIND
 from telha_queue.errors import BacklogFull
 
-pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*", "postgres*"])
+pytestmark = pytest.mark.quick
+
 each_key = pytest.mark.parametrize("by", ["scope", "group", "kind", "all"])
 
 

@@ -12,8 +12,6 @@ from telha_queue.errors import InvalidArgument, LeaseConflict
 from telha_queue.limits import MAX_THROTTLE_SECS, LimitUsage, WaitReason
 from telha_queue.reports import Pause
 
-pytestmark = pytest.mark.matrix(keep=["rocks*"])
-
 
 def cooling(queue):
     """Return the seconds that remain of the cooldown of each limit that has one."""
@@ -135,6 +133,9 @@ def test_throttle_uses_no_attempt_and_holds_back_the_key(queue, clock):
         ("slots starts tokens", "slots", "slots"),
         ("slots mail", None, "slots"),
         ("backlog mail", None, ""),
+        ("tenant starts slots", None, "tenant"),
+        ("pinned starts", None, "pinned"),
+        ("tenant starts", "starts", "starts"),
     ],
 )
 def test_throttle_prefers_metered_limits_and_falls_back_to_a_pause(queue, clock, limits, name, expected):
@@ -142,6 +143,8 @@ def test_throttle_prefers_metered_limits_and_falls_back_to_a_pause(queue, clock,
         "slots": {"running": 9},
         "starts": {"rate": (9, 60)},
         "tokens": {"cost_rate": (9, 60)},
+        "tenant": {"by": "scope", "running": 9},
+        "pinned": {"scope": ACME, "running": 9},
         "backlog": {"waiting": 9},
         "mail": {"kinds": "mail", "rate": (9, 60)},
     }

@@ -10,6 +10,8 @@ from telha_queue.errors import InvalidArgument, InvalidType
 from telha_queue.job import JobSpec
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 COSTS = [0, 1, 1200, 1, 10**12]
 OPTIONS = {

@@ -16,6 +16,8 @@ from tests.stats_checks import (
     run_transaction,
 )
 
+pytestmark = pytest.mark.quick
+
 ACME, OTHER = Scope.named("acme"), Scope.named("other")
 
 

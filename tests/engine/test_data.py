@@ -6,6 +6,8 @@ import pytest
 
 from telha_queue.errors import InvalidArgument, StoreClosed
 
+pytestmark = pytest.mark.quick
+
 
 def put(queue, family, rows):
     with queue.transaction() as tx:

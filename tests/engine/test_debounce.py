@@ -11,6 +11,8 @@ from telha_queue.errors import BacklogFull, InvalidArgument, LeaseConflict, Uniq
 from telha_queue.job import JobSpec, JobState
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 SECOND = 1_000_000
 LARGE = b"p" * 5000
@@ -130,7 +132,8 @@ def test_enqueue_during_run_adds_job_that_keeps_key_when_first_fails(queue, cloc
     queue.fail(running, "it broke", delay_secs=0)
     assert debounce(queue, b"3").job_id == second.job_id
     clock.advance(10)
-    assert [job.payload for job in queue.lease_many(ACME, 5, worker_id="w")] == [b"1", b"3"]
+    assert [job.payload for job in queue.lease_many(ACME, 5, worker_id="w")] == [b"3"]
+    assert queue.find(running.job_id).replaced_by == second.job_id
 
 
 def test_holder_in_backoff_takes_payload_and_loses_checkpoint(queue, clock):

@@ -37,6 +37,7 @@ def transitions(job):
     return [event.transition for event in job.events]
 
 
+@pytest.mark.quick
 def test_job_is_blocked_until_all_dependencies_complete(queue):
     first, second = queue.enqueue(ACME, "a"), queue.enqueue(ACME, "b")
     join = queue.enqueue(ACME, "join", depends_on=[first, second.job_id, first])
@@ -57,12 +58,14 @@ def test_job_is_blocked_until_all_dependencies_complete(queue):
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_empty_depends_on_creates_ordinary_job(queue):
     for depends_on in (None, [], iter(())):
         job = queue.enqueue(ACME, "a", depends_on=depends_on, dependency_policy="cancel")
         assert (job.is_held, job.depends_on, job.waits_for, job.dependency_policy) == (False, (), (), None)
 
 
+@pytest.mark.quick
 def test_completed_dependency_does_not_block(queue):
     done = completed(queue)
     other = completed(queue)
@@ -72,6 +75,7 @@ def test_completed_dependency_does_not_block(queue):
     assert queue.lease_next(ACME, worker_id="w").job_id == job.job_id
 
 
+@pytest.mark.quick
 def test_unknown_and_cross_scope_dependencies_raise_not_found(queue, assert_rejected):
     known, foreign = queue.enqueue(ACME, "a"), queue.enqueue(OTHER, "a")
     for bad in (UUID(int=1), foreign.job_id, foreign):
@@ -81,12 +85,13 @@ def test_unknown_and_cross_scope_dependencies_raise_not_found(queue, assert_reje
     specs = [JobSpec("a"), JobSpec("join", depends_on=[UUID(int=1)]), JobSpec("b")]
     with assert_rejected(queue, JobNotFound):
         queue.enqueue_many(ACME, specs, atomic=True)
-    outcomes = queue.enqueue_many(ACME, specs)
+    outcomes = queue.enqueue_many(ACME, specs, atomic=False)
     assert isinstance(outcomes[1], JobNotFound)
     assert [outcomes[n].kind for n in (0, 2)] == ["a", "b"]
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_not_before_still_applies_after_unblocking(queue, clock):
     first = queue.enqueue(ACME, "a")
     join = queue.enqueue(ACME, "join", depends_on=[first], delay_secs=60)
@@ -98,6 +103,7 @@ def test_not_before_still_applies_after_unblocking(queue, clock):
     assert queue.lease_next(ACME, worker_id="w").job_id == join.job_id
 
 
+@pytest.mark.quick
 def test_rescheduled_job_stays_blocked(queue, clock):
     first = queue.enqueue(ACME, "a")
     join = queue.enqueue(ACME, "join", depends_on=[first], delay_secs=60)
@@ -109,6 +115,7 @@ def test_rescheduled_job_stays_blocked(queue, clock):
     assert queue.lease_next(ACME, "join", worker_id="w").job_id == join.job_id
 
 
+@pytest.mark.quick
 def test_hold_policy_blocks_until_dead_dependency_is_retried_and_completed(queue):
     first = queue.enqueue(ACME, "a")
     join = queue.enqueue(ACME, "join", depends_on=[first])
@@ -120,6 +127,7 @@ def test_hold_policy_blocks_until_dead_dependency_is_retried_and_completed(queue
     assert queue.lease_next(ACME, worker_id="w").job_id == join.job_id
 
 
+@pytest.mark.quick
 def test_cancel_policy_cascades(queue):
     first = queue.enqueue(ACME, "a")
     chain = [first]
@@ -136,6 +144,7 @@ def test_cancel_policy_cascades(queue):
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_proceed_policy_unblocks_on_dead_dependency(queue):
     first = queue.enqueue(ACME, "a")
     join = queue.enqueue(ACME, "join", depends_on=[first], dependency_policy="proceed")
@@ -145,6 +154,7 @@ def test_proceed_policy_unblocks_on_dead_dependency(queue):
     assert unblocked.events[-2][1:3] == ("settled", f"dependency {first.job_id} dead")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("is_archived", [False, True])
 def test_policy_applies_at_enqueue_if_dependency_is_already_dead(queue, is_archived):
     first = dead(queue)
@@ -173,6 +183,7 @@ def test_policy_applies_at_enqueue_if_dependency_is_already_dead(queue, is_archi
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_every_terminal_transition_releases_dependents(make_queue, clock):
     queue = make_queue(max_attempts=1, lease_ttl_secs=10)
     operations = {
@@ -198,6 +209,7 @@ def test_every_terminal_transition_releases_dependents(make_queue, clock):
     assert not queue.find(join.job_id).is_held
 
 
+@pytest.mark.quick
 def test_late_completion_releases_dependents(queue, clock):
     first = queue.enqueue(ACME, "a")
     join = queue.enqueue(ACME, "join", depends_on=[first])
@@ -209,6 +221,7 @@ def test_late_completion_releases_dependents(queue, clock):
     assert not queue.find(join.job_id).is_held
 
 
+@pytest.mark.quick
 def test_complete_and_lease_can_return_released_dependent(queue):
     first = queue.enqueue(ACME, "a")
     join = queue.enqueue(ACME, "join", depends_on=[first])
@@ -216,11 +229,12 @@ def test_complete_and_lease_can_return_released_dependent(queue):
     assert queue.complete_and_lease(lease).job_id == join.job_id
 
 
+@pytest.mark.quick
 def test_blocked_job_can_expire_or_be_cancelled(queue, clock):
     first = queue.enqueue(ACME, "a")
     late = queue.enqueue(ACME, "join", depends_on=[first], expires_secs=5)
     cancelled = queue.enqueue(ACME, "join", depends_on=[first], delay_secs=7)
-    assert queue.cancel(ACME, cancelled.job_id).not_before is None
+    assert queue.cancel(ACME, cancelled.job_id).not_before == clock() + 7_000_000
     clock.advance(secs=6)
     assert queue.reap_expired().expired == 1
     assert queue.find(late.job_id).dead_reason == "expired"
@@ -229,6 +243,7 @@ def test_blocked_job_can_expire_or_be_cancelled(queue, clock):
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_retried_dependent_waits_for_incomplete_dependencies(queue):
     jobs = [queue.enqueue(ACME, kind) for kind in "abc"]
     join = queue.enqueue(ACME, "join", depends_on=jobs, dependency_policy="cancel")
@@ -253,6 +268,7 @@ def lease_all(queue):
     return queue.lease_many(ACME, 1000, worker_id="w")
 
 
+@pytest.mark.quick
 def test_graph_is_enqueued_atomically(queue):
     split = JobSpec("split")
     pages = [JobSpec("page", bytes([n]), depends_on=[split]) for n in range(3)]
@@ -267,12 +283,14 @@ def test_graph_is_enqueued_atomically(queue):
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_dependency_on_repeated_spec_covers_all_its_jobs(queue):
     pages = [JobSpec("page")] * 3
     jobs = queue.enqueue_many(ACME, [*pages, JobSpec("join", depends_on=pages)], atomic=True)
     assert jobs[3].depends_on == tuple(job.job_id for job in jobs[:3])
 
 
+@pytest.mark.quick
 def test_transactions_and_chains_accept_graphs(queue):
     queue.enqueue(ACME, "first")
     first = JobSpec("a", idempotency_key="one")
@@ -289,6 +307,7 @@ def test_transactions_and_chains_accept_graphs(queue):
     assert queue.dependents(ACME, a.job_id) == joins
 
 
+@pytest.mark.quick
 def test_transaction_can_complete_dependency_of_new_job(queue):
     queue.enqueue(ACME, "a")
     [lease] = lease_all(queue)
@@ -298,6 +317,7 @@ def test_transaction_can_complete_dependency_of_new_job(queue):
     assert not tx.jobs[0].is_held
 
 
+@pytest.mark.quick
 def test_self_and_forward_dependencies_are_rejected(queue, assert_rejected):
     later = JobSpec("later")
     cyclic = []
@@ -310,11 +330,12 @@ def test_self_and_forward_dependencies_are_rejected(queue, assert_rejected):
         queue.enqueue_many(ACME, [JobSpec("a", depends_on=[later])], atomic=True)
     with assert_rejected(queue, InvalidArgument, case="single enqueue"):
         queue.enqueue(ACME, "a", depends_on=[later])
-    stored, rejection = queue.enqueue_many(ACME, [later, JobSpec("a", depends_on=[later])])
+    stored, rejection = queue.enqueue_many(ACME, [later, JobSpec("a", depends_on=[later])], atomic=False)
     assert stored.is_new
     assert isinstance(rejection, InvalidArgument)
 
 
+@pytest.mark.quick
 def test_deduplicated_job_keeps_original_dependencies(queue, assert_rejected):
     first, second = queue.enqueue(ACME, "a"), queue.enqueue(ACME, "b")
     join = queue.enqueue(ACME, "join", depends_on=[first], idempotency_key="k", unique=Unique("u"))
@@ -325,6 +346,7 @@ def test_deduplicated_job_keeps_original_dependencies(queue, assert_rejected):
     assert queue.dependents(ACME, second.job_id) == []
 
 
+@pytest.mark.quick
 def test_idempotent_enqueue_succeeds_after_dependency_is_purged(queue):
     done = completed(queue)
     job = queue.enqueue(ACME, "join", depends_on=[done], idempotency_key="k")
@@ -332,6 +354,7 @@ def test_idempotent_enqueue_succeeds_after_dependency_is_purged(queue):
     assert queue.enqueue(ACME, "join", depends_on=[done], idempotency_key="k") == job
 
 
+@pytest.mark.quick
 def test_dependents_are_paginated(queue):
     first = queue.enqueue(ACME, "a")
     joins = queue.enqueue_many(ACME, [JobSpec("join", priority=9 - n, depends_on=[first]) for n in range(5)])
@@ -354,6 +377,7 @@ def test_dependents_are_paginated(queue):
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_awaited_dead_job_is_not_purged(make_queue, clock):
     queue = make_queue(archive_after_secs=5, purge_after_secs=10)
     failed = dead(queue)
@@ -371,6 +395,7 @@ def test_awaited_dead_job_is_not_purged(make_queue, clock):
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_operate_many_retries_job_that_gained_dependents_since_listing(queue):
     listed = dead(queue)
     join = queue.enqueue(ACME, "join", depends_on=[listed])
@@ -379,6 +404,7 @@ def test_operate_many_retries_job_that_gained_dependents_since_listing(queue):
     assert queue.lease_next(ACME, worker_id="w").job_id == join.job_id
 
 
+@pytest.mark.quick
 def test_dependencies_survive_archive_and_restart(queue, reopen):
     failed, done = dead(queue), completed(queue)
     join = queue.enqueue(ACME, "join", depends_on=[failed, done])
@@ -392,6 +418,7 @@ def test_dependencies_survive_archive_and_restart(queue, reopen):
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_blocked_job_is_pending_but_never_due(queue, engine, clock):
     first = queue.enqueue(ACME, "a")
     queue.enqueue(ACME, "join", depends_on=[first], delay_secs=1)
@@ -401,6 +428,7 @@ def test_blocked_job_is_pending_but_never_due(queue, engine, clock):
     assert engine.next_due_us(ACME.key, None, clock()) is None
 
 
+@pytest.mark.quick
 def test_completing_last_dependency_wakes_waiter(queue, run_concurrently):
     first = queue.enqueue(ACME, "a")
     join = queue.enqueue(ACME, "join", depends_on=[first])
@@ -411,6 +439,7 @@ def test_completing_last_dependency_wakes_waiter(queue, run_concurrently):
     assert leased.job_id == join.job_id
 
 
+@pytest.mark.quick
 def test_unblocked_job_respects_pause(queue):
     first = queue.enqueue(ACME, "a")
     queue.enqueue(ACME, "join", depends_on=[first])
@@ -421,7 +450,6 @@ def test_unblocked_job_respects_pause(queue):
     assert [job.kind for job in lease_all(queue)] == ["join"]
 
 
-@pytest.mark.matrix(keep=["rocks"])
 def test_large_fan_out_and_fan_in(queue):
     split, pages = JobSpec("split"), [JobSpec("page")] * 998
     queue.enqueue_many(ACME, [split, *pages, JobSpec("join", depends_on=pages)], atomic=True)
@@ -437,6 +465,7 @@ def test_large_fan_out_and_fan_in(queue):
         queue.enqueue(ACME, "a", depends_on=[first] * 1001)
 
 
+@pytest.mark.quick
 def test_concurrent_complete_enqueue_and_retry_release_all_dependents(queue, run_concurrently):
     for _ in range(15):
         _race(queue, run_concurrently)
@@ -465,6 +494,7 @@ def _race(queue, run_concurrently):
 RACE_ROUNDS = scaled(30)
 
 
+@pytest.mark.quick
 def test_retry_racing_purge_never_blocks_on_missing_dependency(queue, run_concurrently):
     for _ in range(RACE_ROUNDS):
         root = dead(queue)
@@ -481,6 +511,7 @@ def test_retry_racing_purge_never_blocks_on_missing_dependency(queue, run_concur
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_reschedule_racing_purge_keeps_dependency_protected(queue, run_concurrently):
     root = dead(queue)
     join = queue.enqueue(ACME, "join", depends_on=[root])
@@ -513,6 +544,7 @@ def test_retry_racing_cancel_cascade_keeps_survivors_blocked(queue, run_concurre
         assert {job.job_id for job in queue.lease_many(ACME, 10, "join", worker_id="w")} == alive
 
 
+@pytest.mark.quick
 def test_blocked_job_is_not_leased_at_max_timestamp(queue, clock):
     root = queue.enqueue(ACME, "root")
     join = queue.enqueue(ACME, "join", depends_on=[root])

@@ -9,6 +9,8 @@ import pytest
 from telha_queue.job import JobEvent, JobSpec, JobState
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 SPACE = Scope.tenant(UUID(int=1), UUID(int=2))
 

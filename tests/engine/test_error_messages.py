@@ -13,6 +13,8 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import START_US, ManualClock
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 NOW = datetime.datetime(2025, 6, 15, tzinfo=datetime.UTC)
 UNITS = (

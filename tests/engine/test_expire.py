@@ -8,6 +8,8 @@ from telha_queue.errors import InvalidArgument
 from telha_queue.job import JobSpec, JobState
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 TEN_YEARS_SECS = 10 * 365 * 24 * 3600

@@ -36,6 +36,7 @@ def lease_job(clock):
     return lease
 
 
+@pytest.mark.quick
 def test_explicit_delay_overrides_backoff(queue, clock, fail, lease_job):
     for delay_secs in (7200, 0.5):
         failed = fail(queue, lease_job(queue), delay_secs=delay_secs)
@@ -45,11 +46,13 @@ def test_explicit_delay_overrides_backoff(queue, clock, fail, lease_job):
     assert fail(queue, lease_job(queue)).not_before == clock() + 160_000_000
 
 
+@pytest.mark.quick
 def test_zero_delay_is_due_immediately(queue, fail, lease_job):
     assert fail(queue, lease_job(queue), delay_secs=0).not_before is None
     assert queue.lease_next(ACME, worker_id="w").attempts == 1
 
 
+@pytest.mark.quick
 def test_explicit_delay_still_counts_toward_max_attempts(make_queue, fail, lease_job):
     queue = make_queue(max_attempts=3)
     failed = [fail(queue, lease_job(queue), delay_secs=0) for _ in range(3)]
@@ -57,6 +60,7 @@ def test_explicit_delay_still_counts_toward_max_attempts(make_queue, fail, lease
     assert (failed[-1].dead_reason, failed[-1].not_before) == ("attempts", None)
 
 
+@pytest.mark.quick
 def test_non_retryable_failure_ignores_delay(queue, fail, lease_job):
     dead = fail(queue, lease_job(queue), retryable=False, delay_secs=5)
     assert (dead.state, dead.dead_reason, dead.not_before) == (JobState.DEAD, "not_retryable", None)
@@ -89,6 +93,7 @@ def test_backoff_applies_to_every_cause(queue, clock, fail, lease_job, cause):
     assert failed.events[-1][1:3] == ("failed", "boom")
 
 
+@pytest.mark.quick
 def test_reported_and_reaped_crashes_both_count_toward_poison(queue, clock, fail, lease_job):
     fail(queue, lease_job(queue, max_attempts=3), cause="crash")
     clock.set_us(lease_job(queue).lease_deadline)
@@ -98,11 +103,13 @@ def test_reported_and_reaped_crashes_both_count_toward_poison(queue, clock, fail
     assert queue.retry(ACME, dead.job_id).crashes == 0
 
 
+@pytest.mark.quick
 def test_job_with_non_crash_failure_is_not_poison(queue, fail, lease_job):
     fail(queue, lease_job(queue, max_attempts=2))
     assert fail(queue, lease_job(queue), cause="crash").dead_reason == "attempts"
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("is_reported", [True, False], ids=["reported", "reaped"])
 @pytest.mark.parametrize("max_crashes", [1, 2, 4])
 def test_job_is_poison_at_max_crashes(make_queue, clock, fail, lease_job, max_crashes, is_reported):
@@ -122,6 +129,7 @@ def test_job_is_poison_at_max_crashes(make_queue, clock, fail, lease_job, max_cr
     assert fail(queue, lease_job(queue), cause="crash").crashes == 1
 
 
+@pytest.mark.quick
 def test_max_crashes_above_max_attempts_has_no_effect(make_queue, fail, lease_job):
     queue = make_queue(max_crashes=9, max_attempts=2)
     fail(queue, lease_job(queue))
@@ -134,6 +142,7 @@ def test_only_crashes_count_toward_max_crashes(make_queue, fail, lease_job, caus
     assert fail(queue, lease_job(queue), cause=cause).state == JobState.PENDING
 
 
+@pytest.mark.quick
 def test_fail_many_applies_per_job_options(queue, clock):
     for _ in range(4):
         queue.enqueue(ACME, "embed")
@@ -151,6 +160,7 @@ def test_fail_many_applies_per_job_options(queue, clock):
     assert (dead.dead_reason, crashed.crashes) == ("timeout", 1)
 
 
+@pytest.mark.quick
 def test_fail_many_retryable_default_applies_only_to_tuples(queue):
     for _ in range(2):
         queue.enqueue(ACME, "embed")

@@ -8,7 +8,8 @@ from named_jobs import add, lease_all, lease_singly, names
 from telha_queue import Scope
 from telha_queue.errors import InvalidArgument
 
-pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*"])
+pytestmark = pytest.mark.quick
+
 
 A, B, C = sorted(map(Scope.named, ("acme", "globex", "initech")), key=lambda scope: scope.key)
 

@@ -25,6 +25,7 @@ def numbers(jobs):
     return [job.payload[0] for job in jobs]
 
 
+@pytest.mark.quick
 def test_completes_fails_and_leases(queue, clock):
     plain, small, large, lost, retried, dead = start(queue, 6, 3)
     queue.cancel(ACME, lost.job_id)
@@ -50,6 +51,7 @@ def test_completes_fails_and_leases(queue, clock):
     assert queue.get(ACME, lost.job_id).result is None
 
 
+@pytest.mark.quick
 def test_stores_results_of_current_leases(queue):
     results = [b"small", LARGE, None]
     outcomes, leased = queue.finish_many(start(queue, 3, 2), results, n=5, worker_id="w")
@@ -57,7 +59,6 @@ def test_stores_results_of_current_leases(queue):
     assert numbers(leased) == [3, 4]
 
 
-@pytest.mark.matrix(keep=["memory"])
 def test_single_result_may_exceed_the_batch_limit(engines, clock):
     config = QueueConfig(durability="os", max_payload_bytes=17 * 2**20)
     queue, result = engines.queue(engines.open(config), config, clock), bytes(config.max_payload_bytes)
@@ -65,6 +66,7 @@ def test_single_result_may_exceed_the_batch_limit(engines, clock):
     assert done.result == result
 
 
+@pytest.mark.quick
 def test_lease_follows_scope_kinds_and_priority(queue):
     [held] = start(queue, 1, 1)
     queue.enqueue_many(ACME, [JobSpec("mail", b"\2"), JobSpec("mail.bulk", b"\3"), JobSpec("mail", LARGE, priority=0)])
@@ -74,6 +76,7 @@ def test_lease_follows_scope_kinds_and_priority(queue):
     assert numbers(queue.finish_many(leased, n=9, kinds=("mail",), worker_id="w")[1]) == [3, 4]
 
 
+@pytest.mark.quick
 def test_each_part_is_optional(queue):
     first, second = start(queue, 2, 2)
     assert queue.finish_many([]) == queue.finish_many([], [], []) == ([], [])
@@ -85,6 +88,7 @@ def test_each_part_is_optional(queue):
     assert (type(conflict), numbers(leased)) == (LeaseConflict, [3])
 
 
+@pytest.mark.quick
 def test_job_that_is_due_at_once_keeps_its_place(queue):
     due, delayed = start(queue, 2, 1)
     failed = [Failure(due, "again", delay_secs=0), Failure(delayed, "later", delay_secs=5)]
@@ -93,6 +97,7 @@ def test_job_that_is_due_at_once_keeps_its_place(queue):
     assert numbers(leased) == [0, 2]
 
 
+@pytest.mark.quick
 def test_late_completion_is_not_leased_again(queue, clock):
     queue.enqueue(ACME, "x", b"\0")
     reaped = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=1)
@@ -105,12 +110,14 @@ def test_late_completion_is_not_leased_again(queue, clock):
     assert (done.state, done.result, numbers(leased)) == (JobState.COMPLETED, b"late", [1, 2])
 
 
+@pytest.mark.quick
 def test_leases_released_dependents(queue):
     parents = start(queue, 2, 1)
     queue.enqueue(ACME, "x", b"\3", priority=0, depends_on=parents)
     assert numbers(queue.finish_many(parents, n=2, worker_id="w")[1]) == [3, 2]
 
 
+@pytest.mark.quick
 def test_uses_exactly_the_slots_that_it_frees(queue):
     queue.set_limit("three", running=3)
     done, failed, _ = start(queue, 3, 5)
@@ -118,6 +125,7 @@ def test_uses_exactly_the_slots_that_it_frees(queue):
     assert queue.finish_many([done], n=5, worker_id="w")[1] == []
 
 
+@pytest.mark.quick
 def test_scopes_take_turns(engines, clock):
     config = QueueConfig(durability="os", fairness="fair")
     queue = engines.queue(engines.open(config), config, clock)
@@ -127,6 +135,7 @@ def test_scopes_take_turns(engines, clock):
     assert scopes in ([ACME, OTHER] * 2, [OTHER, ACME] * 2)
 
 
+@pytest.mark.quick
 def test_invalid_arguments_change_nothing(queue, assert_rejected):
     first, second = start(queue, 2, 1)
     largest = bytes(queue.config.max_payload_bytes)

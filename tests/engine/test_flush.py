@@ -14,6 +14,7 @@ ACME = Scope.named("acme")
 REOPEN_COUNT = scaled(20)
 
 
+@pytest.mark.quick
 def test_flush_and_reopen_change_nothing(queue, rows):
     job = queue.enqueue(ACME, "x", b"p" * 5000)
     lease = queue.lease_next(ACME, worker_id="w")
@@ -27,6 +28,7 @@ def test_flush_and_reopen_change_nothing(queue, rows):
     assert queue.complete(lease).state is JobState.COMPLETED
 
 
+@pytest.mark.quick
 def test_reopen_preserves_leases_and_queue_order(queue):
     first, second = (queue.enqueue(ACME, "x") for _ in range(2))
     queue.lease_next(ACME, worker_id="w")
@@ -36,6 +38,7 @@ def test_reopen_preserves_leases_and_queue_order(queue):
     assert queue.get(ACME, first.job_id).state is JobState.LEASED
 
 
+@pytest.mark.quick
 def test_closed_queue_rejects_flush_and_reopen(queue):
     queue.close()
     for call in (queue.flush, queue.reopen):
@@ -43,7 +46,6 @@ def test_closed_queue_rejects_flush_and_reopen(queue):
             call()
 
 
-@pytest.mark.matrix(keep=["rocks"])
 def test_reopen_is_transparent_to_concurrent_threads(queue, run_concurrently):
     enqueued: list[object] = []
     done: list[object] = []

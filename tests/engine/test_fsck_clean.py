@@ -8,6 +8,8 @@ from telha_queue import JobSpec, Scope
 from telha_queue.errors import InvalidType
 from telha_queue.reports import FsckReport
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 

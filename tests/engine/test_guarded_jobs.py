@@ -6,6 +6,8 @@ from telha_queue import JobState, Scope
 from telha_queue.config import GUARD_KIND, WAKE_KIND
 from telha_queue.model.postponed_rows import JOBS_FAMILY, PostponedKey
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 

@@ -11,6 +11,8 @@ from telha_queue.errors import InvalidArgument
 from telha_queue.job import JobSpec
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 TRACE = {"traceparent": "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01", "tenant": "Zoë", "empty": ""}
 
@@ -200,7 +202,7 @@ def test_malformed_headers_fail_only_their_own_job(queue, assert_rejected, facto
         with assert_rejected(queue, InvalidArgument):
             queue.enqueue_many(ACME, [JobSpec("embed"), JobSpec("embed", headers=bad)], atomic=True)
         first, rejection, last = queue.enqueue_many(
-            ACME, [JobSpec("embed"), JobSpec("embed", headers=factory(items)), JobSpec("embed")]
+            ACME, [JobSpec("embed"), JobSpec("embed", headers=factory(items)), JobSpec("embed")], atomic=False
         )
         assert isinstance(rejection, InvalidArgument)
         assert str(rejection).startswith("job 1: ")

@@ -8,6 +8,8 @@ from telha_queue.errors import IdempotencyConflict
 from telha_queue.job import JobSpec, JobState
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 
@@ -62,7 +64,7 @@ def test_idempotency_conflict_in_batch_fails_only_that_job(queue, assert_rejecte
     for cut in (1, 4):
         with assert_rejected(queue, IdempotencyConflict):
             queue.enqueue_many(ACME, specs[cut - 1 :], atomic=True)
-    rejection, same, new, other, again = queue.enqueue_many(ACME, specs)
+    rejection, same, new, other, again = queue.enqueue_many(ACME, specs, atomic=False)
     assert (same, again) == (existing, new)
     assert [type(rejection), type(other)] == [IdempotencyConflict] * 2
     assert [rejection.job_id, other.job_id] == [existing.job_id, new.job_id]

@@ -171,6 +171,7 @@ def test_invalid_argument_is_rejected(queue, lease, assert_rejected, argument):
         assert len(str(caught.value)) < 300
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("size_bytes", [1024 * 1024 + 1, 64 * 1024 * 1024])
 def test_oversized_payload_error_reports_size(queue, lease, assert_rejected, size_bytes):
     blob = bytes(size_bytes)
@@ -180,6 +181,7 @@ def test_oversized_payload_error_reports_size(queue, lease, assert_rejected, siz
         assert (caught.value.size_bytes, caught.value.limit_bytes) == (size_bytes, 1024 * 1024)
 
 
+@pytest.mark.quick
 def test_max_payload_bytes_is_enforced(make_queue, assert_rejected):
     queue = make_queue(max_payload_bytes=10)
     assert queue.enqueue(ACME, "embed", b"x" * 10).payload_bytes == 10
@@ -187,11 +189,13 @@ def test_max_payload_bytes_is_enforced(make_queue, assert_rejected):
         queue.enqueue(ACME, "embed", b"x" * 11)
 
 
+@pytest.mark.quick
 def test_not_before_and_delay_are_mutually_exclusive(queue, clock, lease, assert_rejected):
     with assert_rejected(queue, InvalidArgument):
         queue.enqueue(ACME, "embed", not_before=clock(), delay_secs=1)
 
 
+@pytest.mark.quick
 def test_not_before_is_limited_to_ten_years_ahead(queue, clock, lease, assert_rejected):
     ten_years_us = 10 * 365 * 24 * 3600 * 10**6
     assert queue.enqueue(ACME, "embed", not_before=clock() + ten_years_us).state == JobState.PENDING
@@ -199,6 +203,7 @@ def test_not_before_is_limited_to_ten_years_ahead(queue, clock, lease, assert_re
         queue.enqueue(ACME, "embed", not_before=clock() + ten_years_us + 1)
 
 
+@pytest.mark.quick
 def test_unleased_record_is_rejected_as_lease(queue, lease, assert_rejected):
     pending = queue.list(ACME, state=JobState.PENDING)[0]
     done = queue.complete(lease)
@@ -208,6 +213,7 @@ def test_unleased_record_is_rejected_as_lease(queue, lease, assert_rejected):
                 operation(record)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("job", [JobState.PENDING, object(), Ellipsis])
 def test_errors_subclass_type_error_and_value_error(queue, lease, assert_rejected, job):
     with assert_rejected(queue, TypeError):
@@ -218,6 +224,7 @@ def test_errors_subclass_type_error_and_value_error(queue, lease, assert_rejecte
         queue.enqueue(ACME, "")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     "build",
     [
@@ -242,6 +249,7 @@ def test_malformed_scope_is_rejected(build):
         build()
 
 
+@pytest.mark.quick
 def test_str_subclass_is_accepted(queue):
     job = queue.enqueue(ACME, StrSubclass("embed"), idempotency_key=StrSubclass("one"))
     lease = queue.lease_next(ACME, StrSubclass("embed"), worker_id=StrSubclass("w"))
@@ -250,6 +258,7 @@ def test_str_subclass_is_accepted(queue):
     assert queue.stats(lease, StrSubclass("line")).events[-1].detail == "line"
 
 
+@pytest.mark.quick
 def test_raw_scope_key_and_string_job_id_are_rejected(queue, lease, assert_rejected):
     with assert_rejected(queue, InvalidScope):
         queue.enqueue(ACME.key, "embed")
@@ -342,11 +351,12 @@ def test_invalid_dependency_argument_is_rejected(queue, assert_rejected, argumen
         assert len(str(caught.value)) < 300
 
 
+@pytest.mark.quick
 def test_enqueue_many_reports_invalid_dependencies_per_job(queue, assert_rejected):
     specs = [JobSpec("x"), JobSpec("y", depends_on=5), JobSpec("z", dependency_policy="never")]
     with assert_rejected(queue, InvalidType):
         queue.enqueue_many(ACME, specs, atomic=True)
-    valid, *errors = queue.enqueue_many(ACME, specs)
+    valid, *errors = queue.enqueue_many(ACME, specs, atomic=False)
     assert valid.is_new
     assert [type(outcome) for outcome in errors] == [InvalidType, InvalidArgument]
 
@@ -390,6 +400,7 @@ def test_bulk_rejects_invalid_arguments(queue, assert_rejected, argument):
 BAD_STRINGS = {"bytes": b"x", "int": 5, "NUL": "a\0b", "surrogate": "\ud800", "lines": "a\nb", "long": "k" * 129}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("operation", ["pause", "resume"])
 def test_pause_and_resume_reject_invalid_arguments(queue, assert_rejected, operation):
     calls = [{}, {"scope": "acme"}, {"scope": b"x" * 32}, {"scope": 5}]

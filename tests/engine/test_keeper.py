@@ -42,6 +42,7 @@ def test_renewals_continue_before_a_distant_deadline(queue, keeper, lease_jobs, 
     wait_until(lambda: renewals(lease) >= 3)
 
 
+@pytest.mark.quick
 def test_lease_token_without_deadline_is_renewed_immediately(queue, keeper, renewals):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=NEVER_SECS)
@@ -50,7 +51,6 @@ def test_lease_token_without_deadline_is_renewed_immediately(queue, keeper, rene
     assert renewals(lease) == 1
 
 
-@pytest.mark.matrix(keep=["*-rocks"])
 def test_keeper_renews_more_leases_than_one_batch(queue, keeper, lease_jobs, wait_until, renewals):
     leases = lease_jobs(1000) + lease_jobs(500)
     keeper.hold(leases[:1000], timeout_secs=NEVER_SECS)
@@ -76,6 +76,7 @@ def test_externally_ended_lease_is_reported_lost(queue, keeper, lease_jobs, wait
     assert keeper.wait(0) == []
 
 
+@pytest.mark.quick
 def test_lease_completed_by_holder_is_not_reported_lost(queue, keeper, lease_jobs, wait_dropped, wait_until):
     completed, released = lease_jobs(2)
     completed_hold, other = keeper.hold([completed, released])
@@ -87,7 +88,6 @@ def test_lease_completed_by_holder_is_not_reported_lost(queue, keeper, lease_job
 
 
 @pytest.mark.parametrize("reason", ["timeout", "stalled"])
-@pytest.mark.matrix(keep=["manual_clock-*", "*-rocks-timeout"])
 def test_timed_out_or_stalled_hold_is_dropped_and_reported_once(
     keeper, lease_jobs, wait_dropped, wait_until, reason, time_source, renewals
 ):
@@ -106,6 +106,7 @@ def test_timed_out_or_stalled_hold_is_dropped_and_reported_once(
     assert keeper.wait(0) == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("time_source", ["manual_clock"], indirect=True)
 def test_progress_prevents_stall(keeper, lease_jobs, wait_dropped, time_source):
     idle, busy = keeper.hold(lease_jobs(2), timeout_secs=10 * NEVER_SECS, progress_secs=NEVER_SECS)
@@ -155,6 +156,7 @@ def test_renewal_is_retried_after_storage_error(queue, keeper, lease_jobs, wait_
     assert queue.find(lease.job_id).events[-1].at > lease.lease_deadline
 
 
+@pytest.mark.quick
 def test_clock_advance_during_renewal_triggers_next_renewal(make_queue, clock, monkeypatch):
     queue = make_queue(lease_ttl_secs=60)
     queue.enqueue(ACME, "embed")
@@ -200,7 +202,6 @@ def test_each_dropped_hold_is_reported_to_one_waiter(queue, keeper, lease_jobs, 
     assert sorted(map(id, reported)) == sorted(map(id, holds))
 
 
-@pytest.mark.matrix(keep=["*-rocks"])
 def test_concurrent_hold_and_end_lose_no_lease(queue, keeper, lease_jobs, run_concurrently):
     leases = lease_jobs(400)
     sizes = (1, 2, 16)
@@ -251,17 +252,20 @@ def test_keeper_close_is_prompt_and_thread_safe(queue, lease_jobs, run_concurren
         run_concurrently(*[keeper.close] * 4)
 
 
+@pytest.mark.quick
 def test_closed_queue_rejects_keeper(queue):
     queue.close()
     with pytest.raises(StoreClosed):
         queue.keeper()
 
 
+@pytest.mark.quick
 def test_keeper_wait_times_out(keeper):
     assert keeper.wait(0) == []
     assert keeper.wait(0.01) == []
 
 
+@pytest.mark.quick
 def test_keeper_rejects_invalid_arguments(queue, keeper, lease_jobs):
     [lease, other] = lease_jobs(2)
     done = queue.complete(other)
@@ -279,6 +283,7 @@ def test_keeper_rejects_invalid_arguments(queue, keeper, lease_jobs):
     keeper.end([])
 
 
+@pytest.mark.quick
 def test_end_ignores_holds_of_another_keeper(queue, keeper, lease_jobs):
     holds = keeper.hold(lease_jobs(2))
     queue.keeper().end(holds)

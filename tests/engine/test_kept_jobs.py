@@ -10,6 +10,8 @@ from telha_queue.config import MAX_SECS, WAKE_KIND
 from telha_queue.search import JobFilter
 from telha_queue.ticks import TICK_HEADER, tick_key
 
+pytestmark = pytest.mark.quick
+
 SETTINGS = [
     {"purge_after_secs": 10},
     {"purge_completed_after_secs": 10},

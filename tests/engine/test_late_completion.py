@@ -8,6 +8,8 @@ from telha_queue.errors import InvalidArgument, LeaseConflict
 from telha_queue.job import JobState, Lease
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 LATE = "accept_if_unclaimed"
 

@@ -26,12 +26,14 @@ def ids(jobs):
     return [job.job_id for job in jobs]
 
 
+@pytest.mark.quick
 def test_empty_queue_leases_nothing(queue):
     assert queue.lease_next(ACME, worker_id="w") is None
     assert queue.lease_next_any(worker_id="w") is None
     assert queue.lease_many(ACME, 10, worker_id="w") == []
 
 
+@pytest.mark.quick
 def test_lease_sets_worker_generation_and_deadline(queue, clock):
     job = queue.enqueue(ACME, "embed", b"x")
     clock.advance(secs=1)
@@ -44,12 +46,14 @@ def test_lease_sets_worker_generation_and_deadline(queue, clock):
     assert queue.get(ACME, job.job_id).value == lease.value
 
 
+@pytest.mark.quick
 def test_lease_ttl_defaults_to_config(make_queue, clock):
     queue = make_queue(lease_ttl_secs=0.25)
     queue.enqueue(ACME, "embed")
     assert queue.lease_next(ACME, worker_id="w").lease_deadline == clock() + 250_000
 
 
+@pytest.mark.quick
 def test_equal_priority_is_fifo(queue, clock):
     jobs = []
     for step in (3, 1, 4, 1, 5, 9, 2, 6):
@@ -64,11 +68,13 @@ def test_jobs_enqueued_in_same_microsecond_are_fifo(queue):
     assert lease_all(queue) == ids(jobs)
 
 
+@pytest.mark.quick
 def test_lower_priority_number_is_leased_first(queue):
     jobs = {priority: queue.enqueue(ACME, "embed", priority=priority) for priority in (128, 255, 0, 1, 254)}
     assert lease_all(queue) == [jobs[priority].job_id for priority in (0, 1, 128, 254, 255)]
 
 
+@pytest.mark.quick
 def test_urgent_job_overtakes_older_jobs(queue):
     first, second = queue.enqueue_many(ACME, [JobSpec("embed"), JobSpec("embed")])
     assert queue.lease_next(ACME, worker_id="w").job_id == first.job_id
@@ -76,6 +82,7 @@ def test_urgent_job_overtakes_older_jobs(queue):
     assert lease_all(queue) == ids([urgent, second])
 
 
+@pytest.mark.quick
 def test_delayed_job_is_skipped_until_due(queue, clock):
     delayed = queue.enqueue(ACME, "embed", priority=0, delay_secs=10)
     due = queue.enqueue(ACME, "embed")
@@ -86,6 +93,7 @@ def test_delayed_job_is_skipped_until_due(queue, clock):
     assert lease_all(queue) == [delayed.job_id]
 
 
+@pytest.mark.quick
 def test_job_regains_its_position_after_backoff(queue, clock):
     old = queue.enqueue(ACME, "embed")
     queue.fail(queue.lease_next(ACME, worker_id="w"), "later")
@@ -94,6 +102,7 @@ def test_job_regains_its_position_after_backoff(queue, clock):
     assert lease_all(queue) == ids([old, new])
 
 
+@pytest.mark.quick
 def test_delayed_jobs_do_not_block_ready_job(queue, clock):
     queue.enqueue_many(ACME, [JobSpec("embed", priority=0, delay_secs=3600)] * 1000)
     due = queue.enqueue(ACME, "embed", priority=255)
@@ -102,6 +111,7 @@ def test_delayed_jobs_do_not_block_ready_job(queue, clock):
     assert len(lease_all(queue)) == 1000
 
 
+@pytest.mark.quick
 def test_kind_filter_is_prefix_unless_exact(queue):
     kinds = ("embed", "embedding:x", "ingest:pdf", "ingest")
     jobs = {kind: queue.enqueue(ACME, kind).job_id for kind in kinds}
@@ -112,6 +122,7 @@ def test_kind_filter_is_prefix_unless_exact(queue):
     assert lease_all(queue, kinds=["nothing", "ingest:"]) == [jobs["ingest:pdf"]]
 
 
+@pytest.mark.quick
 def test_multi_kind_filter_preserves_order(queue):
     jobs = [queue.enqueue(ACME, kind) for kind in ("b:1", "a", "c", "b:2", "a")]
     assert lease_all(queue, kinds=["b:", Exact("a")]) == ids([jobs[0], jobs[1], jobs[3], jobs[4]])
@@ -128,6 +139,7 @@ def test_alternating_filters_miss_no_job(queue):
     assert queue.lease_next(ACME, worker_id="w") is None
 
 
+@pytest.mark.quick
 def test_lease_is_confined_to_scope(queue):
     neighbour = Scope.tenant(ACME.tenant_id, UUID(int=ACME.space_id.int + 1))
     for scope in (OTHER, neighbour, Scope.SYSTEM):
@@ -136,6 +148,7 @@ def test_lease_is_confined_to_scope(queue):
     assert queue.lease_next(neighbour, worker_id="w").scope == neighbour
 
 
+@pytest.mark.quick
 def test_lease_works_in_highest_scope_key(queue):
     last = Scope(b"\xff" * 32)
     job = queue.enqueue(last, "embed", priority=255)
@@ -143,6 +156,7 @@ def test_lease_works_in_highest_scope_key(queue):
     assert queue.counts(last)[JobState.LEASED] == 1
 
 
+@pytest.mark.quick
 def test_lease_next_any_orders_by_priority_then_age(queue):
     jobs = {
         "late": queue.enqueue(Scope.SYSTEM, "embed", priority=9),
@@ -157,6 +171,7 @@ def test_lease_next_any_orders_by_priority_then_age(queue):
     assert leased == [(job.scope, job.job_id) for job in order]
 
 
+@pytest.mark.quick
 def test_lease_next_any_respects_delays_and_kinds(queue, clock):
     delayed = queue.enqueue(ACME, "embed", priority=0, delay_secs=5)
     queue.enqueue(OTHER, "ingest", priority=1)
@@ -175,6 +190,7 @@ def reference_scan(queue, scope, kind, now_us):
     return None
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("seed", range(4))
 def test_lease_order_matches_reference_scan(queue, clock, seed):
     rng = random.Random(seed)
@@ -201,6 +217,7 @@ def test_lease_order_matches_reference_scan(queue, clock, seed):
             queue.reap_expired()
 
 
+@pytest.mark.quick
 def test_enqueue_and_lease_through_engine_interface(engine):
     engine.enqueue(ACME.key, NewJob("embed", b"", 128, None, None, None), 5)
     lease = engine.lease_next(ACME.key, (("emb", False), ("other", True)), "w", 10, 6)

@@ -11,8 +11,6 @@ from telha_queue.engines.interface import OverrideSpec
 from telha_queue.errors import BacklogFull, InvalidArgument
 from telha_queue.limits import LimitOverride, LimitUsage, WaitReason
 
-pytestmark = pytest.mark.matrix(keep=["rocks*"])
-
 
 @pytest.mark.parametrize(
     ("default", "override"),

@@ -9,6 +9,8 @@ from telha_queue import Exact, Scope
 from telha_queue.errors import BacklogFull, InvalidArgument, StoreClosed
 from telha_queue.limits import MAX_LIMITS, Limit, LimitUsage, WaitReason
 
+pytestmark = pytest.mark.quick
+
 
 def test_limits_are_listed_by_name_and_survive_restart(queue, reopen):
     expected = [
@@ -68,7 +70,6 @@ def test_invalid_limit_changes_nothing(queue):
     assert queue.limits() == [Limit("crm", running=3)]
 
 
-@pytest.mark.matrix(keep=["memory", "rocks"])
 def test_number_of_limits_is_bounded(queue):
     for n in range(MAX_LIMITS):
         queue.set_limit(f"{n:02}", running=2)

@@ -13,6 +13,8 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 HUGE = 10**5000  # exceeds Python's int-to-str conversion limit
 MAX_TIME_US = 2**63 - 1

@@ -10,6 +10,8 @@ from telha_queue.errors import InvalidArgument, InvalidType
 from telha_queue.job import JobSpec
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 
@@ -92,7 +94,7 @@ def test_view_is_rejected_for_non_bytes_argument(queue, lease, assert_rejected, 
 
 def test_invalid_view_fails_only_its_own_job(queue):
     for view in INVALID_VIEWS.values():
-        good, bad = queue.enqueue_many(ACME, [JobSpec("embed", b"fine"), JobSpec("embed", view)])
+        good, bad = queue.enqueue_many(ACME, [JobSpec("embed", b"fine"), JobSpec("embed", view)], atomic=False)
         assert (good.payload, type(bad)) == (b"fine", InvalidArgument)
     for view in (*VALID_VIEWS.values(), *INVALID_VIEWS.values()):
-        assert type(queue.enqueue_many(ACME, [view])[0]) is InvalidType
+        assert type(queue.enqueue_many(ACME, [view], atomic=False)[0]) is InvalidType

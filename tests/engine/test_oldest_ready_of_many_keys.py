@@ -4,8 +4,6 @@ import pytest
 
 from telha_queue import JobSpec, Scope
 
-pytestmark = pytest.mark.matrix
-
 KEYS = 50
 RULES = [{"running": 1}, {"rate": (1, 60)}, {"cost_rate": (10, 60)}]
 

@@ -15,6 +15,7 @@ def lease(queue, n=1, scope=None):
     return queue.lease_many(scope, n, worker_id="w", lease_ttl_secs=3600)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("delay_secs", [None, 1])
 def test_a_starved_job_is_found_behind_an_older_saturated_key(queue, clock, delay_secs):
     queue.set_limit("one", by="group", running=1)
@@ -27,6 +28,7 @@ def test_a_starved_job_is_found_behind_an_older_saturated_key(queue, clock, dela
     assert queue.oldest_ready() == queue.oldest_ready(ACME) == (starved.not_before or starved.created_at)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("cost", [6, 11], ids=["refused", "oversized"])
 def test_a_job_that_fits_is_found_behind_later_ones_that_do_not(queue, clock, cost):
     queue.set_limit("llm", cost_rate=(10, 60))
@@ -68,6 +70,7 @@ def test_a_job_is_found_behind_many_keys_that_no_lease_has_found_refused(queue, 
     assert add("free").created_at == queue.oldest_ready()
 
 
+@pytest.mark.quick
 def test_a_scope_waits_behind_the_refused_job_of_another(queue, clock):
     queue.set_limit("llm", cost_rate=(10, 60))
     queue.enqueue(ACME, "a", cost=6)
@@ -81,6 +84,7 @@ def test_a_scope_waits_behind_the_refused_job_of_another(queue, clock):
     assert queue.oldest_ready(GLOBEX) == cheap.created_at
 
 
+@pytest.mark.quick
 def test_a_scope_is_ready_if_its_lease_may_pass_a_refused_job(queue, clock):
     queue.set_limit("llm", cost_rate=(10, 60))
     queue.set_limit("one", by="group", running=1)
@@ -94,6 +98,7 @@ def test_a_scope_is_ready_if_its_lease_may_pass_a_refused_job(queue, clock):
     assert lease(queue, scope=GLOBEX)
 
 
+@pytest.mark.quick
 def test_a_key_is_free_once_its_reserved_slot_has_ended(queue, clock):
     queue.set_limit("one", by="group", running=1)
     queue.enqueue_many(ACME, [JobSpec("a", group="full")] * MANY)
@@ -108,7 +113,7 @@ def test_a_key_is_free_once_its_reserved_slot_has_ended(queue, clock):
     assert queue.oldest_ready() == waiting.created_at
 
 
-@pytest.mark.parametrize("seed", [0, 1, *(pytest.param(seed, marks=pytest.mark.matrix) for seed in range(2, 12))])
+@pytest.mark.parametrize("seed", range(12))
 def test_random_histories_match_the_definition(queue, clock, seed):
     rng = random.Random(seed)
     rules = [{"running": 2}, {"running": 1, "ordered": True}, {"rate": (2, 20)}, *[{"cost_rate": (8, 20)}] * 3]

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from named_jobs import ACME, add, lease_all, names
 
-pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*"])
+pytestmark = pytest.mark.quick
 
 
 @pytest.fixture

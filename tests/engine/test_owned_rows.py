@@ -13,7 +13,8 @@ from telha_queue.data import MAX_KEY_BYTES, STEPS_FAMILY
 from telha_queue.model.workflow_rows import Place, RowKeys, is_uncollected
 from telha_queue.workflows.steps import Step, encode_step
 
-pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*", "postgres*"])
+pytestmark = pytest.mark.quick
+
 SUFFIXES = b"", b"\0", b"step", b"\xff" * (MAX_KEY_BYTES - 48)
 
 

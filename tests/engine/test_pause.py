@@ -34,6 +34,7 @@ def lease_calls(queue):
     )
 
 
+@pytest.mark.quick
 def test_pause_blocks_every_lease_call_until_resume(queue, target):
     job = queue.enqueue(ACME, "embed")
     assert not queue.pause(**target)
@@ -44,6 +45,7 @@ def test_pause_blocks_every_lease_call_until_resume(queue, target):
     assert queue.lease_next(ACME, worker_id="w").job_id == job.job_id
 
 
+@pytest.mark.quick
 def test_pause_applies_to_jobs_already_in_ready_window(queue, target):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 5)
     assert queue.lease_next(ACME, worker_id="w")
@@ -53,7 +55,6 @@ def test_pause_applies_to_jobs_already_in_ready_window(queue, target):
         assert not lease()
 
 
-@pytest.mark.matrix
 def test_lease_many_has_no_duplicates_during_concurrent_pauses(make_queue, run_concurrently):
     queue = make_queue(window_jobs=16, durability="os")  # a small window forces frequent refills
     stop = threading.Event()
@@ -77,6 +78,7 @@ def test_lease_many_has_no_duplicates_during_concurrent_pauses(make_queue, run_c
     assert queue.counts()[JobState.COMPLETED] == 12_000
 
 
+@pytest.mark.quick
 def test_jobs_ready_during_pause_wait_for_resume(queue, clock, target):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
@@ -92,6 +94,7 @@ def test_jobs_ready_during_pause_wait_for_resume(queue, clock, target):
     assert len(queue.lease_many(ACME, 9, worker_id="w")) == 4
 
 
+@pytest.mark.quick
 def test_pause_does_not_affect_other_scopes_and_kinds(queue):
     for scope in (ACME, GLOBEX):
         queue.enqueue_many(scope, [JobSpec("embed"), JobSpec("embed:large"), JobSpec("index")] * 2)
@@ -104,6 +107,7 @@ def test_pause_does_not_affect_other_scopes_and_kinds(queue):
     )
 
 
+@pytest.mark.quick
 def test_pause_and_resume_preserve_order(queue):
     jobs = [queue.enqueue(ACME, kind, priority=priority) for kind in ("a", "b") for priority in (1, 0)]
     queue.pause(kind="a")
@@ -113,6 +117,7 @@ def test_pause_and_resume_preserve_order(queue):
     assert [job.job_id for job in queue.lease_many(ACME, 9, worker_id="w")] == [job.job_id for job in order]
 
 
+@pytest.mark.quick
 def test_pause_does_not_affect_active_leases(queue, clock, target):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 4)
     leases = queue.lease_many(ACME, 4, worker_id="w", lease_ttl_secs=10)
@@ -132,6 +137,7 @@ def test_pause_does_not_affect_active_leases(queue, clock, target):
     assert len(queue.lease_many(ACME, 9, worker_id="w")) == 2
 
 
+@pytest.mark.quick
 def test_paused_jobs_can_be_counted_and_modified(queue, target):
     job = queue.enqueue(ACME, "embed")
     queue.pause(**target)
@@ -144,6 +150,7 @@ def test_paused_jobs_can_be_counted_and_modified(queue, target):
     assert queue.lease_next(ACME, worker_id="w").job_id == job.job_id
 
 
+@pytest.mark.quick
 def test_paused_lists_target_time_and_actor(queue, clock):
     assert queue.paused() == []
     queue.pause(ACME, actor="alice")
@@ -163,6 +170,7 @@ def test_paused_lists_target_time_and_actor(queue, clock):
     ]
 
 
+@pytest.mark.quick
 def test_pause_is_idempotent(queue, clock, target):
     queue.enqueue(ACME, "embed")
     queue.pause(**target, actor="alice")
@@ -176,6 +184,7 @@ def test_pause_is_idempotent(queue, clock, target):
     assert queue.lease_next(ACME, worker_id="w")
 
 
+@pytest.mark.quick
 def test_overlapping_pauses_must_all_be_resumed(queue):
     queue.enqueue(ACME, "embed")
     for target in TARGETS:
@@ -186,13 +195,23 @@ def test_overlapping_pauses_must_all_be_resumed(queue):
     assert queue.lease_next(ACME, worker_id="w")
 
 
+@pytest.mark.quick
 def test_pause_matches_exact_kind(queue):
     queue.enqueue(ACME, "embed:large")
     queue.pause(kind="embed")
-    queue.pause(kind="embed:")
+    with pytest.raises(InvalidArgument, match="'embed:' is a prefix, but a pause needs a whole kind"):
+        queue.pause(kind="embed:")
     assert queue.lease_next(ACME, "embed", worker_id="w").kind == "embed:large"
 
 
+@pytest.mark.quick
+def test_a_kind_that_looks_like_a_prefix_can_be_paused(queue):
+    queue.enqueue(ACME, "embed:")
+    queue.pause(kind="embed:")
+    assert queue.lease_next(ACME, worker_id="w") is None
+
+
+@pytest.mark.quick
 def test_resume_wakes_waiter(queue, clock, target, run_concurrently):
     queue.enqueue(ACME, "embed", delay_secs=1)
     queue.enqueue(ACME, "embed")
@@ -210,6 +229,7 @@ def test_resume_wakes_waiter(queue, clock, target, run_concurrently):
     assert leased.kind == "embed"
 
 
+@pytest.mark.quick
 def test_job_of_unpaused_kind_wakes_waiter(queue, run_concurrently):
     queue.pause(kind="embed")
     queue.enqueue(ACME, "embed")
@@ -241,6 +261,7 @@ def test_paused_jobs_are_not_leased_under_concurrency(queue, run_concurrently):
 # Persistence and limits
 
 
+@pytest.mark.quick
 def test_pause_and_resume_survive_restart(queue, reopen, clock):
     queue.enqueue_many(ACME, [JobSpec("embed"), JobSpec("index")])
     queue.pause(ACME, "embed", actor="alice")
@@ -257,6 +278,7 @@ def test_pause_and_resume_survive_restart(queue, reopen, clock):
     assert queue.lease_next_any(worker_id="w") is None
 
 
+@pytest.mark.quick
 def test_resume_works_as_first_call_after_restart(queue, reopen):
     queue.enqueue(ACME, "embed")
     queue.pause(ACME)
@@ -265,6 +287,7 @@ def test_resume_works_as_first_call_after_restart(queue, reopen):
     assert queue.lease_next(ACME, worker_id="w")
 
 
+@pytest.mark.quick
 def test_pause_survives_engine_reopen(queue):
     queue.enqueue(ACME, "embed")
     queue.pause(ACME)
@@ -276,7 +299,6 @@ def test_pause_survives_engine_reopen(queue):
     assert queue.lease_next(ACME, worker_id="w")
 
 
-@pytest.mark.matrix(keep=["memory", "rocks"])
 def test_number_of_pauses_is_limited(queue):
     queue.enqueue(ACME, "k7")
     for n in range(MAX_PAUSES):

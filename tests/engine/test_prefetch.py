@@ -5,6 +5,8 @@ import pytest
 from telha_queue import Exact, JobSpec, JobState, Scope, Unique
 from telha_queue.errors import InvalidArgument
 
+pytestmark = pytest.mark.quick
+
 SCOPE = Scope.named("acme")
 PLAIN = JobSpec("mail", b"1234")
 OTHERS = {

@@ -9,6 +9,8 @@ import pytest
 from telha_queue.errors import InvalidArgument
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 

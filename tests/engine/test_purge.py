@@ -9,6 +9,8 @@ from telha_queue.bulk import JobFilter
 from telha_queue.errors import InvalidTransition, JobNotFound, NotEnded
 from tests.stats_checks import assert_stats_match
 
+pytestmark = pytest.mark.quick
+
 
 def test_archive_by_id(queue):
     done, failed = completed(queue, idempotency_key="k"), dead(queue)

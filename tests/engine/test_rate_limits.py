@@ -9,7 +9,7 @@ from wait_spy import LONG_SECS, SOON_SECS
 from telha_queue import Queue
 from telha_queue.limits import WaitReason
 
-pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*"])
+pytestmark = pytest.mark.quick
 
 
 def test_window_slides_to_the_microsecond(queue, clock):

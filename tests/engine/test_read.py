@@ -7,8 +7,10 @@ from uuid import UUID
 import pytest
 
 from telha_queue.errors import JobNotFound, StoreClosed
-from telha_queue.job import Exact, JobSpec, JobState
+from telha_queue.job import Exact, JobSpec, JobState, Prefix
 from telha_queue.scope import Scope
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 OTHER = Scope.named("other")
@@ -81,12 +83,12 @@ def test_list_filters_by_scope_state_and_kind(queue, mixed, scope):
         return (
             (scope is None or job.scope == scope)
             and (state is None or job.state == state)
-            and any(job.kind == text if isinstance(text, Exact) else job.kind.startswith(text) for text in filters)
+            and any(job.kind.startswith(text) if isinstance(text, Prefix) else job.kind == text for text in filters)
         )
 
     for state in (None, *JobState):
-        for kinds in ("a", Exact("a"), ["b", Exact("ab")], None):
-            filters = [""] if kinds is None else [kinds] if isinstance(kinds, str) else kinds
+        for kinds in ("a", Prefix("a"), [Prefix("b"), Exact("ab")], None):
+            filters = [Prefix("")] if kinds is None else [kinds] if isinstance(kinds, str) else kinds
             expected = sorted(job.key for job in mixed if matches(job, state, filters))
             for limit in (1, 5, 1000):
                 found = list_all(queue, limit, scope, state=state, kinds=kinds)

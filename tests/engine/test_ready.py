@@ -9,7 +9,7 @@ from telha_queue import JobSpec, JobState
 from telha_queue.errors import InvalidArgument, InvalidType
 from telha_queue.limits import WaitReason
 
-pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*"])
+pytestmark = pytest.mark.quick
 
 
 def test_only_leasable_jobs_are_ready(queue, clock):

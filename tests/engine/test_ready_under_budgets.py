@@ -31,6 +31,7 @@ def test_ready_counts_predict_a_lease(queue, clock, seed):
             random.choice([queue.complete, queue.release])(job)
 
 
+@pytest.mark.quick
 def test_room_is_kept_for_a_job_once_its_holder_is_counted(queue):
     queue.set_limit("one", by="group", running=1, ordered=True)
     queue.enqueue(ACME, "holder", group="a", priority=3)

@@ -21,6 +21,7 @@ def leased(queue):
     return queue.lease_next(ACME, worker_id="w1", lease_ttl_secs=60)
 
 
+@pytest.mark.quick
 def test_lease_is_reclaimed_exactly_at_deadline(queue, clock, leased, rows):
     queue.checkpoint(leased, b"half", lease_ttl_secs=60)
     before = rows(queue)
@@ -39,6 +40,7 @@ def test_lease_is_reclaimed_exactly_at_deadline(queue, clock, leased, rows):
     assert queue.lease_next(ACME, worker_id="w2").reaped_worker_id is None
 
 
+@pytest.mark.quick
 def test_grace_period_delays_reclaim(make_queue, clock):
     queue = make_queue(lease_grace_secs=60)
     queue.enqueue(ACME, "embed")
@@ -49,6 +51,7 @@ def test_grace_period_delays_reclaim(make_queue, clock):
     assert queue.reap_expired().reclaimed == 1
 
 
+@pytest.mark.quick
 def test_reap_is_idempotent(queue, clock, leased, rows):
     clock.set_us(leased.lease_deadline)
     queue.reap_expired()
@@ -57,6 +60,7 @@ def test_reap_is_idempotent(queue, clock, leased, rows):
     assert rows(queue) == before
 
 
+@pytest.mark.quick
 def test_heartbeat_prevents_reclaim(queue, clock, leased):
     clock.advance(secs=59)
     extended = queue.extend(leased, lease_ttl_secs=60)
@@ -66,6 +70,7 @@ def test_heartbeat_prevents_reclaim(queue, clock, leased):
     assert queue.reap_expired().reclaimed == 1
 
 
+@pytest.mark.quick
 def test_reaped_job_uses_per_kind_backoff(make_queue, clock):
     queue = make_queue(backoff_base_secs_by_kind={"clarify": 7200})
     job = queue.enqueue(ACME, "clarify")
@@ -74,6 +79,7 @@ def test_reaped_job_uses_per_kind_backoff(make_queue, clock):
     assert queue.get(ACME, job.job_id).not_before == clock() + 7_200_000_000
 
 
+@pytest.mark.quick
 def test_reap_covers_every_scope(queue, clock):
     scopes = [Scope.SYSTEM, ACME, OTHER, Scope(b"\xff" * 32)]
     for scope in scopes:
@@ -84,6 +90,7 @@ def test_reap_covers_every_scope(queue, clock):
     assert [queue.counts(scope)[JobState.PENDING] for scope in scopes] == [1, 1, 1, 1]
 
 
+@pytest.mark.quick
 def test_reap_changes_only_leased_jobs(queue, clock, rows):
     queue.enqueue_many(ACME, [JobSpec("pending"), JobSpec("delayed", delay_secs=1)])
     for kind in ("done", "dead"):
@@ -96,6 +103,7 @@ def test_reap_changes_only_leased_jobs(queue, clock, rows):
     assert rows(queue) == before
 
 
+@pytest.mark.quick
 def test_reap_on_last_attempt_marks_job_dead(queue, clock):
     queue.enqueue(ACME, "embed", max_attempts=2)
     queue.fail(queue.lease_next(ACME, worker_id="w"), "error")
@@ -121,7 +129,6 @@ def test_active_leases_do_not_starve_expired_ones(queue, clock):
     assert queue.counts(ACME)[JobState.LEASED] == 1000
 
 
-@pytest.mark.matrix
 def test_reap_spans_multiple_batches(queue, clock):
     for _ in range(3):
         queue.enqueue_many(ACME, [JobSpec("embed")] * 1000)
@@ -130,6 +137,7 @@ def test_reap_spans_multiple_batches(queue, clock):
     assert queue.reap_expired().reclaimed == 3000
 
 
+@pytest.mark.quick
 def test_job_reaped_on_every_attempt_is_poison(queue, clock):
     job = queue.enqueue(ACME, "embed")
     for attempt in range(1, 6):
@@ -143,6 +151,7 @@ def test_job_reaped_on_every_attempt_is_poison(queue, clock):
     assert queue.lease_next(ACME, worker_id="w") is None
 
 
+@pytest.mark.quick
 def test_reap_reclaims_job_of_retired_kind(queue, clock):
     queue.enqueue(ACME, "retired:2019")
     queue.lease_next(ACME, worker_id="w", lease_ttl_secs=1)
@@ -166,6 +175,7 @@ def test_fresh_lease_is_never_reaped(queue, run_concurrently):
     assert queue.counts(ACME)[JobState.COMPLETED] == 400
 
 
+@pytest.mark.quick
 def test_complete_racing_reaper_has_one_winner(queue, clock, run_concurrently):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 300)
     leases = queue.lease_many(ACME, 300, worker_id="w", lease_ttl_secs=1)
@@ -186,6 +196,7 @@ def test_complete_racing_reaper_has_one_winner(queue, clock, run_concurrently):
         assert (job.state, job.attempts) == expected
 
 
+@pytest.mark.quick
 def test_lease_deadline_survives_restart(queue, clock, reopen, leased):
     queue = reopen(queue)
     clock.set_us(leased.lease_deadline - 1)
@@ -194,6 +205,7 @@ def test_lease_deadline_survives_restart(queue, clock, reopen, leased):
     assert queue.reap_expired().reclaimed == 1
 
 
+@pytest.mark.quick
 def test_reap_time_can_advance_but_not_rewind(queue, clock, leased):
     assert queue.reap_expired(leased.lease_deadline).reclaimed == 1
     lease = queue.enqueue(ACME, "other") and queue.lease_next(ACME, "other", worker_id="w", lease_ttl_secs=1)
@@ -201,6 +213,7 @@ def test_reap_time_can_advance_but_not_rewind(queue, clock, leased):
     assert queue.reap_expired(0).reclaimed == 1
 
 
+@pytest.mark.quick
 def test_explicit_reap_time_advances_queue_time(queue, leased):
     queue.reap_expired(leased.lease_deadline)
     job = queue.complete(leased, late="accept_if_unclaimed")

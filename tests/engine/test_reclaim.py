@@ -15,6 +15,8 @@ from telha_queue.model.transitions import TRAIL_EVENTS
 from telha_queue.server.throughput import ThroughputCounter
 from telha_queue.testing import memory_queue
 
+pytestmark = pytest.mark.quick
+
 ACME, OTHER = Scope.named("acme"), Scope.named("other")
 
 
@@ -50,7 +52,7 @@ def effects(queue, clock, options, *, is_early):
         "feed": [(change.kind, change.state, change.transition) for change in queue.changes(after).changes],
         "counters": (queue.counts(), queue.ready_count(ACME), counter.totals(ACME)),
         "leasable": sorted(job.kind for job in queue.lease_many(ACME, 9, worker_id="next")),
-        "key holder": queue.enqueue(ACME, "twin", unique=Unique("key")).kind,
+        "key holder": queue.enqueue(ACME, "job", unique=Unique("key")).is_new,
         "late completion": queue.complete(lease, late="accept_if_unclaimed").state,
     }
 

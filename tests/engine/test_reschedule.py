@@ -11,6 +11,8 @@ from telha_queue.errors import InvalidArgument, InvalidTransition, JobNotFound, 
 from telha_queue.job import JobSpec, JobState
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 

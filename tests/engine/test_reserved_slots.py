@@ -11,7 +11,7 @@ from telha_queue import JobState, Lease, Unique
 from telha_queue.bulk import JobFilter
 from telha_queue.errors import JobNotFound, LeaseConflict
 
-pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*"])
+pytestmark = pytest.mark.quick
 
 
 def in_transaction(queue, *steps):

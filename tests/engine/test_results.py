@@ -8,6 +8,8 @@ from telha_queue.errors import LeaseConflict, PayloadTooLarge, StoreClosed
 from telha_queue.job import JobSpec, JobState
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 SIZES = [0, 1, 4096, 4097, 1024 * 1024]
 

@@ -10,6 +10,8 @@ from telha_queue.errors import InvalidTransition, JobNotFound
 from telha_queue.job import JobState
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 

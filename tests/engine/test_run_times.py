@@ -3,10 +3,11 @@
 import pytest
 
 from telha_queue import Exact, JobSpec, JobState, Scope
-from telha_queue.errors import UnsupportedByEngine
 from telha_queue.facade.batch_sizes import batch_sizes_as_kinds
 from telha_queue.render import run_times as estimate
 from telha_queue.render.run_times import run_times
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 
@@ -97,14 +98,6 @@ def test_the_period_ends_with_the_latest_run(queue, clock):
     run(queue, clock, "mail", 1)
     clock.advance(7200)
     assert times(queue) == {"mail": (1, 100)}
-
-
-def test_a_server_that_cannot_search_has_no_estimate():
-    class Older:
-        def search(self, *args, **kwargs):
-            raise UnsupportedByEngine("searching needs a newer server")
-
-    assert run_times(Older(), None, []) is None
 
 
 def announce_batches(queue, worker_id="w", **sizes):

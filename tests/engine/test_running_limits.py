@@ -8,7 +8,7 @@ from named_jobs import ACME, GLOBEX, add, lease_all, lease_singly, names
 from telha_queue import Exact
 from telha_queue.errors import LeaseConflict
 
-pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*"])
+pytestmark = pytest.mark.quick
 
 
 def complete_in_transaction(queue, lease):

@@ -21,6 +21,7 @@ def names(queue):
     return {scope: scope.name for scope in queue.scopes()}
 
 
+@pytest.mark.quick
 def test_scope_name_is_stored_on_enqueue_and_survives_restart(queue, reopen):
     for scope in (ACME, UNICODE):
         queue.enqueue(scope, "embed")
@@ -32,6 +33,7 @@ def test_scope_name_is_stored_on_enqueue_and_survives_restart(queue, reopen):
     assert names(reopen(queue)) == expected
 
 
+@pytest.mark.quick
 def test_enqueue_by_bare_key_neither_sets_nor_clears_name(queue):
     bare = Scope(ACME.key)
     queue.enqueue(bare, "embed")
@@ -41,6 +43,7 @@ def test_enqueue_by_bare_key_neither_sets_nor_clears_name(queue):
     assert names(queue) == {ACME: "acme"}
 
 
+@pytest.mark.quick
 def test_job_scope_has_stored_name(queue):
     for scope in (ACME, UNICODE, UNNAMED, Scope.SYSTEM):
         assert queue.enqueue(scope, "embed").scope.name == scope.name
@@ -50,6 +53,7 @@ def test_job_scope_has_stored_name(queue):
     ]
 
 
+@pytest.mark.quick
 def test_job_scope_has_name_after_restart(queue, reopen):
     for scope in (ACME, UNICODE, UNNAMED, Scope.SYSTEM):
         queue.enqueue(scope, "embed")
@@ -57,6 +61,7 @@ def test_job_scope_has_name_after_restart(queue, reopen):
     assert actual == {scope: scope.name for scope in (ACME, UNICODE, UNNAMED, Scope.SYSTEM)}
 
 
+@pytest.mark.quick
 def test_job_scope_picks_up_name_stored_later(queue):
     job = queue.enqueue(Scope(ACME.key), "embed")
     assert job.scope.name is None
@@ -64,13 +69,13 @@ def test_job_scope_picks_up_name_stored_later(queue):
     assert job.scope.name == "acme"
 
 
+@pytest.mark.quick
 def test_job_scope_is_readable_after_close(queue, engines):
     jobs = [queue.enqueue(scope, "embed") for scope in (ACME, UNNAMED)]
     queue.close()
     assert [job.scope for job in jobs] == [ACME, UNNAMED]
 
 
-@pytest.mark.matrix(keep=["rocks"])
 def test_names_resolve_correctly_with_many_scopes(queue):
     scopes = [Scope.named(f"tenant {n}") for n in range(1500)]
     for scope in scopes:
@@ -80,6 +85,7 @@ def test_names_resolve_correctly_with_many_scopes(queue):
         assert [job.scope.name for job in jobs] == [scope.name for scope in scopes]
 
 
+@pytest.mark.quick
 def test_scope_name_is_written_once_before_first_job(queue, engine, monkeypatch):
     calls = []
     for method in ("set_scope_name", "enqueue", "enqueue_many"):
@@ -102,6 +108,7 @@ class RecordingEngine:
         return getattr(self._engine, name)
 
 
+@pytest.mark.quick
 def test_rejected_enqueue_stores_no_scope_name(queue):
     with pytest.raises(InvalidArgument):
         queue.enqueue(ACME, "")
@@ -112,6 +119,7 @@ def test_rejected_enqueue_stores_no_scope_name(queue):
     assert names(queue) == {ACME: None}
 
 
+@pytest.mark.quick
 def test_stored_name_that_mismatches_key_is_ignored(engine, clock):
     queue = Queue(engine, clock=clock)
     for scope in (ACME, UNICODE, UNNAMED, Scope.SYSTEM):
@@ -123,6 +131,7 @@ def test_stored_name_that_mismatches_key_is_ignored(engine, clock):
     assert names(queue)[ACME] == "acme"
 
 
+@pytest.mark.quick
 def test_scope_rejects_name_that_mismatches_key():
     for key in (UNNAMED.key, bytes(32)):
         with pytest.raises(InvalidScope):
@@ -130,6 +139,7 @@ def test_scope_rejects_name_that_mismatches_key():
     assert Scope(ACME.key, "acme").name == "acme"
 
 
+@pytest.mark.quick
 def test_scope_name_is_immutable_plain_str():
     class StrSubclass(str):
         pass
@@ -140,6 +150,7 @@ def test_scope_name_is_immutable_plain_str():
         scope.name = "globex"
 
 
+@pytest.mark.quick
 def test_closed_engine_rejects_scope_calls(engine):
     engine.close()
     for call in (lambda: engine.set_scope_name(ACME.key, "acme"), engine.scopes):

@@ -13,10 +13,11 @@ from finished_jobs import ACME, OTHER, completed, dead
 from telha_queue import Exact, JobSpec, JobState, Scope
 from telha_queue import queue as queue_module
 from telha_queue.causes import cause_of
-from telha_queue.engines.optional import reads_key_owners
 from telha_queue.errors import InvalidArgument
 from telha_queue.search import JobFilter, Selection
 from tests.seed import SEED
+
+pytestmark = pytest.mark.quick
 
 
 def ids(jobs):
@@ -270,9 +271,9 @@ def test_invalid_searches_are_rejected(queue, call, message):
         call(queue)
 
 
-def test_saved_cause_without_details_still_matches(queue):
+def test_cause_selects_only_its_own_group(queue):
     jobs = [failed(queue, f"KeyError: {key}") for key in ("'email'", "7")]
-    assert found(queue, cause="KeyError: …") == ids(jobs[::-1])
+    assert found(queue, cause="KeyError: …") == []
     assert found(queue, cause=cause_of(jobs[1])) == ids(jobs[1:])
 
 
@@ -289,8 +290,7 @@ def test_get_by_idempotency_keys(queue):
 
 
 def test_many_keys_take_one_call(queue, monkeypatch):
-    if not reads_key_owners(queue._engine):
-        assert not queue._engine.capabilities.durable
+    if not queue._engine.capabilities.durable:  # in memory, each key is a cheap call
         return
     queue.enqueue(ACME, "x", idempotency_key="a")
     monkeypatch.setattr(queue._engine, "list_by_key", None)

@@ -14,6 +14,8 @@ from telha_queue.job import JobSpec, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 
@@ -40,7 +42,6 @@ def test_sigint_is_deferred_until_operation_finishes():
     ]
 
 
-@pytest.mark.matrix(keep=["memory", "rocks"])
 def test_interrupted_chain_neither_breaks_nor_forks(queue):
     queue.enqueue(ACME, "link")
     interrupts, signals = 0, SimpleQueue()

@@ -9,6 +9,8 @@ from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError
 from telha_queue.reports import Setting
 
+pytestmark = pytest.mark.quick
+
 A, B = sorted(map(Scope.named, ("acme", "globex")), key=lambda scope: scope.key)
 
 

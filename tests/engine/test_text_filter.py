@@ -11,6 +11,8 @@ from telha_queue.errors import InvalidArgument
 from telha_queue.search import JobFilter
 from tests.celery_jobs import CALL, SECRET, TASK_ID, enqueue_task
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 
@@ -36,14 +38,22 @@ def test_bulk_action_changes_only_the_matches(queue):
 
 
 def test_does_not_search_what_a_row_withholds(queue):
-    tasks = [enqueue_task(queue, body=SECRET * copies).job_id for copies in (1, 1000)]
+    tasks = [enqueue_task(queue, body=SECRET * copies).job_id for copies in (1, 1000, 10_000)]
     queue.enqueue(ACME, "without-header", queue.find(tasks[0]).payload)
     inline = queue.enqueue(ACME, "text", b"needle".rjust(4096, b"."))
-    queue.enqueue(ACME, "large", b"needle".rjust(4097, b"."))
+    queue.enqueue(ACME, "large-binary", b"\xffneedle".rjust(4097, b"."))
     queue.enqueue(ACME, "binary", b"\xffneedle")
     assert found(queue, "needle") == [inline.job_id]
     assert found(queue, SECRET) == []
     assert found(queue, CALL)[1:] == found(queue, TASK_ID)[1:] == tasks[::-1]
+
+
+def test_finds_arguments_of_any_size(queue):
+    payloads = [json.dumps({"text": "word " * 1000, "name": name}).encode() for name in ("Jürgen", "Ann")]
+    wanted, other = (queue.enqueue(ACME, "index", payload).job_id for payload in payloads)
+    assert found(queue, 'name="JÜRGEN"') == [wanted]
+    assert queue.bulk("cancel", JobFilter(text="jürgen"), actor="ops").done == 1
+    assert [job.job_id for job in queue.list(state=JobState.PENDING)] == [other]
 
 
 @pytest.mark.parametrize("text", ["", "  ", "\u0307", "\ud800", 7])

@@ -33,7 +33,6 @@ def fill(queue, count, scope=ACME, kind="embed"):
         queue.enqueue_many(scope, [JobSpec(kind)] * min(1000, count - start))
 
 
-@pytest.mark.matrix(keep=["rocks*"])
 def test_concurrent_workers_lease_each_job_exactly_once(queue, run_concurrently):
     fill(queue, 4000)
 
@@ -52,7 +51,6 @@ def test_concurrent_workers_lease_each_job_exactly_once(queue, run_concurrently)
     assert sum(queue.counts().values()) == 4000
 
 
-@pytest.mark.matrix(keep=["memory", "rocks"])
 def test_each_thread_leases_in_order(queue, run_concurrently):
     fill(queue, 2000)
 
@@ -68,7 +66,7 @@ def test_each_thread_leases_in_order(queue, run_concurrently):
     assert len({at for created in parts for at in created}) == 2000
 
 
-@pytest.mark.matrix(keep=["rocks*"])
+@pytest.mark.quick
 def test_concurrent_producers_and_consumers_lose_no_job(queue, run_concurrently):
     scopes = (ACME, OTHER, Scope.SYSTEM)
 
@@ -89,7 +87,6 @@ def test_concurrent_producers_and_consumers_lose_no_job(queue, run_concurrently)
         assert sorted(done) == enqueued
 
 
-@pytest.mark.matrix(keep=["memory", "rocks"])
 def test_concurrent_enqueues_get_unique_timestamps(queue, run_concurrently):
     def produce():
         return [queue.enqueue(ACME, "embed").created_at for _ in range(250)]
@@ -102,6 +99,7 @@ def test_concurrent_enqueues_get_unique_timestamps(queue, run_concurrently):
     assert [job.job_id for job in listed] == sorted(job.job_id for job in listed)
 
 
+@pytest.mark.quick
 def test_concurrent_completions_have_one_winner(queue, run_concurrently):
     for _ in range(scaled(30)):
         queue.enqueue(ACME, "embed")
@@ -116,7 +114,6 @@ def test_concurrent_completions_have_one_winner(queue, run_concurrently):
         assert sum(done is not None for done in run_concurrently(*[complete] * 4)) == 1
 
 
-@pytest.mark.matrix(keep=["memory", "rocks"])
 def test_reaped_worker_is_fenced_while_others_proceed(queue, clock, run_concurrently, assert_rejected):
     fill(queue, 400)
     abandoned = queue.lease_many(ACME, 400, worker_id="dead", lease_ttl_secs=1)
@@ -143,7 +140,6 @@ def test_reaped_worker_is_fenced_while_others_proceed(queue, clock, run_concurre
         queue.complete(abandoned[0])
 
 
-@pytest.mark.matrix(keep=["rocks*"])
 def test_no_lost_wakeup_on_enqueue(queue, run_concurrently):
     def produce():
         return [queue.enqueue(ACME, f"kind:{n % 3}").job_id for n in range(600)]
@@ -157,7 +153,6 @@ def test_no_lost_wakeup_on_enqueue(queue, run_concurrently):
 
 
 @pytest.mark.parametrize("wait_secs", [0, 60])
-@pytest.mark.matrix(keep=["rocks*"])
 def test_rejected_completion_does_not_hide_job_from_other_workers(queue, run_concurrently, wait_secs):
     first, _ = queue.enqueue_many(ACME, [JobSpec("embed")] * 2)
     stale = queue.lease_next(ACME, worker_id="dead")
@@ -182,7 +177,6 @@ def test_rejected_completion_does_not_hide_job_from_other_workers(queue, run_con
     assert run_concurrently(work, submit_stale)[0] < 60
 
 
-@pytest.mark.matrix(keep=["rocks*"])
 def test_mixed_concurrent_operations_keep_counts_exact(queue, clock, run_concurrently):
     fill(queue, 900)
 

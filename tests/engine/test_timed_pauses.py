@@ -11,8 +11,6 @@ from telha_queue.errors import InvalidArgument
 from telha_queue.limits import WaitReason
 from telha_queue.reports import MAX_PAUSES, Pause
 
-pytestmark = pytest.mark.matrix(keep=["rocks*"])
-
 
 @pytest.mark.parametrize("is_limited", [False, True], ids=["unlimited", "limited"])
 @pytest.mark.parametrize("target", [(ACME, None), (None, "sync"), (ACME, "sync")], ids=["scope", "kind", "both"])
@@ -98,7 +96,6 @@ def test_end_survives_restart(queue, clock, reopen):
     assert lease_when_due(queue, clock) == ("a", 20)
 
 
-@pytest.mark.matrix
 def test_ended_pauses_do_not_count_against_the_maximum(queue, clock):
     add(queue, "a b")
     for number in range(MAX_PAUSES):

@@ -9,6 +9,8 @@ from telha_queue.job import JobState
 from telha_queue.scope import Scope
 from telha_queue.server.throughput import ThroughputCounter
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 

@@ -12,6 +12,8 @@ from telha_queue.job import JobSpec, JobState
 from telha_queue.scope import Scope
 from tests.selection import scaled
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 

@@ -6,6 +6,8 @@ from telha_queue import Scope
 from telha_queue.errors import InvalidArgument
 from telha_queue.render.text import printable
 
+pytestmark = pytest.mark.quick
+
 PERSIAN = "\u0645\u06cc\u200c\u0631\u0648\u0645"
 EMOJI = "\U0001f469\u200d\U0001f4bb"
 

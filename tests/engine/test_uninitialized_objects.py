@@ -6,10 +6,11 @@ import copy
 
 import pytest
 
-from telha_queue._internal.named_tuples import field_values
 from telha_queue.errors import InvalidArgument, InvalidScope, InvalidType
 from telha_queue.job import Exact, JobRecord, JobSpec, Lease
 from telha_queue.scope import Scope
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 
@@ -82,11 +83,11 @@ def test_lease_with_wrong_field_count_is_rejected(queue, assert_rejected, operat
 
 
 def test_spec_with_wrong_field_count_is_rejected(queue, assert_rejected):
-    for fields in ((), ("embed",), tuple(JobSpec("embed")), (*field_values(JobSpec("embed")), 5)):
+    for fields in ((), ("embed",), JobSpec("embed")[:-1], (*JobSpec("embed"), 5)):
         malformed = tuple.__new__(JobSpec, fields)
         with assert_rejected(queue, InvalidType, case=fields):
             queue.enqueue_many(ACME, [malformed], atomic=True)
-        assert type(queue.enqueue_many(ACME, [malformed])[0]) is InvalidType
+        assert type(queue.enqueue_many(ACME, [malformed], atomic=False)[0]) is InvalidType
 
 
 def test_uninitialized_kind_filter_is_rejected(queue, assert_rejected):

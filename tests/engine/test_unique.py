@@ -27,6 +27,7 @@ def lease(queue):
     return queue.lease_next(ACME, worker_id="w")
 
 
+@pytest.mark.quick
 def test_duplicate_unique_key_returns_holder(queue, rows):
     job = enqueue_unique(queue, payload=b"first")
     before = rows(queue)
@@ -37,6 +38,7 @@ def test_duplicate_unique_key_returns_holder(queue, rows):
     assert (job.unique_key, job.unique_until) == ("doc 5", 2)
 
 
+@pytest.mark.quick
 def test_different_key_or_scope_does_not_conflict(queue):
     jobs = [
         enqueue_unique(queue),
@@ -48,6 +50,7 @@ def test_different_key_or_scope_does_not_conflict(queue):
     assert all(job.is_new for job in jobs)
 
 
+@pytest.mark.quick
 def test_until_done_holds_key_while_pending_or_leased(queue):
     job = enqueue_unique(queue)
     leased = lease(queue)
@@ -58,12 +61,14 @@ def test_until_done_holds_key_while_pending_or_leased(queue):
     assert enqueue_unique(queue).is_new
 
 
+@pytest.mark.quick
 def test_until_done_frees_key_when_job_is_dead(queue):
     job = enqueue_unique(queue)
     queue.cancel(ACME, job.job_id)
     assert enqueue_unique(queue).is_new
 
 
+@pytest.mark.quick
 def test_until_leased_frees_key_on_lease(queue):
     first = enqueue_unique(queue, "leased")
     leased = lease(queue)
@@ -74,6 +79,7 @@ def test_until_leased_frees_key_on_lease(queue):
     assert lease(queue).job_id == second.job_id
 
 
+@pytest.mark.quick
 def test_timed_key_is_held_regardless_of_job_state(queue, clock):
     job = enqueue_unique(queue, 60)
     assert job.unique_until == clock() + 60_000_000
@@ -84,12 +90,14 @@ def test_timed_key_is_held_regardless_of_job_state(queue, clock):
     assert enqueue_unique(queue, 60).is_new
 
 
+@pytest.mark.quick
 def test_holder_determines_key_lifetime(queue):
     enqueue_unique(queue, "done")
     lease(queue)
     assert not enqueue_unique(queue, "leased").is_new
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("until", ["leased", "done", 1e6])
 def test_job_never_conflicts_with_itself(make_queue, clock, until):
     queue = make_queue(max_attempts=3)
@@ -108,6 +116,7 @@ def test_job_never_conflicts_with_itself(make_queue, clock, until):
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_requeued_job_does_not_displace_new_holder(queue):
     enqueue_unique(queue, "leased")
     leased = lease(queue)
@@ -118,6 +127,7 @@ def test_requeued_job_does_not_displace_new_holder(queue):
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_unique_conflict_identifies_holder(queue, assert_rejected):
     job = enqueue_unique(queue)
     with assert_rejected(queue, UniqueConflict) as conflict:
@@ -129,6 +139,7 @@ def test_unique_conflict_identifies_holder(queue, assert_rejected):
     assert conflict.value.state == JobState.LEASED
 
 
+@pytest.mark.quick
 def test_replace_cancels_holder(queue):
     job = enqueue_unique(queue, payload=b"first")
     new = enqueue_unique(queue, on_conflict="replace", payload=b"second")
@@ -140,6 +151,7 @@ def test_replace_cancels_holder(queue):
     assert lease(queue) is None
 
 
+@pytest.mark.quick
 def test_replace_invalidates_lease(queue):
     enqueue_unique(queue)
     leased = lease(queue)
@@ -150,6 +162,7 @@ def test_replace_invalidates_lease(queue):
     assert queue.reap_expired()[:2] == (0, 0)
 
 
+@pytest.mark.quick
 def test_replace_leaves_finished_holder_unchanged(queue):
     enqueue_unique(queue, 60)
     done = queue.complete(lease(queue))
@@ -159,6 +172,7 @@ def test_replace_leaves_finished_holder_unchanged(queue):
     assert enqueue_unique(queue, 60) == new
 
 
+@pytest.mark.quick
 def test_coalesce_updates_payload_and_headers(queue):
     for before, after in product((b"", b"first", LARGE), (b"", b"second", LARGE[1:])):
         job = enqueue_unique(queue, payload=before, priority=7, delay_secs=5, headers={"a": "1"}, max_attempts=2)
@@ -173,6 +187,7 @@ def test_coalesce_updates_payload_and_headers(queue):
         queue.cancel(ACME, job.job_id)
 
 
+@pytest.mark.quick
 def test_lease_returns_latest_coalesced_payload(queue):
     enqueue_unique(queue, payload=b"first")
     queue.lease_next(ACME, "nothing", worker_id="fills a window")
@@ -182,6 +197,7 @@ def test_lease_returns_latest_coalesced_payload(queue):
         queue.release(queue.find_leased_any(queue.list()[0].job_id))
 
 
+@pytest.mark.quick
 def test_coalesce_rejects_leased_holder_or_different_kind(queue, assert_rejected):
     enqueue_unique(queue)
     with assert_rejected(queue, UniqueConflict, case="kind"):
@@ -191,6 +207,7 @@ def test_coalesce_rejects_leased_holder_or_different_kind(queue, assert_rejected
         enqueue_unique(queue, on_conflict="coalesce", payload=b"new")
 
 
+@pytest.mark.quick
 def test_idempotency_key_still_matches_after_coalesce(queue):
     job = enqueue_unique(queue, payload=b"first", idempotency_key="call 1")
     enqueue_unique(queue, on_conflict="coalesce", payload=b"second", idempotency_key="call 2")
@@ -201,12 +218,14 @@ def test_idempotency_key_still_matches_after_coalesce(queue):
     assert enqueue_unique(queue, payload=b"second", idempotency_key="call 2").is_new
 
 
+@pytest.mark.quick
 def test_unique_key_survives_restart(queue, reopen):
     job = enqueue_unique(queue)
     queue = reopen(queue)
     assert enqueue_unique(queue) == job
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("on_conflict", ["return", "raise", "replace", "coalesce"])
 def test_concurrent_unique_enqueues_leave_one_pending_job(queue, run_concurrently, on_conflict):
     def call(number):
@@ -242,11 +261,12 @@ INVALID_OPTIONS = {
 }
 
 
+@pytest.mark.quick
 def test_invalid_unique_option_is_rejected(queue, assert_rejected):
     for case, (unique, error) in INVALID_OPTIONS.items():
         with assert_rejected(queue, error, case=case):
             queue.enqueue(ACME, "embed", unique=unique)
-        [outcome] = queue.enqueue_many(ACME, [JobSpec("embed", unique=unique)])
+        [outcome] = queue.enqueue_many(ACME, [JobSpec("embed", unique=unique)], atomic=False)
         assert isinstance(outcome, error)
     assert queue.enqueue(ACME, "embed", unique=Unique("k" * 255, 315_360_000)).is_new
 
@@ -262,6 +282,7 @@ def trail(job):
     return [event.transition for event in job.events]
 
 
+@pytest.mark.quick
 def test_unique_key_deduplicates_within_batch(queue):
     first, second = queue.enqueue_many(ACME, [spec(b"1"), spec(b"2")])
     assert first == second
@@ -269,17 +290,19 @@ def test_unique_key_deduplicates_within_batch(queue):
     assert queue.list() == [first]
 
 
+@pytest.mark.quick
 def test_unique_conflict_in_batch_fails_only_that_job(queue, assert_rejected):
     specs = [spec(b"1"), JobSpec("embed"), spec(b"2", "raise"), spec(b"3", key="other")]
     with assert_rejected(queue, UniqueConflict):
         queue.enqueue_many(ACME, specs, atomic=True)
-    first, plain, rejection, other = queue.enqueue_many(ACME, specs)
+    first, plain, rejection, other = queue.enqueue_many(ACME, specs, atomic=False)
     assert isinstance(rejection, UniqueConflict)
     assert rejection.job_id == first.job_id
     assert queue.list() == [first, plain, other]
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_aborted_batch_rolls_back_replace_and_coalesce(queue, assert_rejected):
     leased, small, large = queue.enqueue_many(ACME, [spec(key="a"), spec(b"first", key="b"), spec(LARGE, key="c")])
     assert lease(queue).job_id == leased.job_id
@@ -296,6 +319,7 @@ def test_aborted_batch_rolls_back_replace_and_coalesce(queue, assert_rejected):
     assert [job.payload for job in (queue.find(small.job_id), queue.find(large.job_id))] == [b"first", LARGE]
 
 
+@pytest.mark.quick
 def test_replace_applies_sequentially_in_batch(queue):
     old = queue.enqueue(ACME, "embed", unique=Unique("k"))
     lease(queue)
@@ -308,6 +332,7 @@ def test_replace_applies_sequentially_in_batch(queue):
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("exists", [False, True])
 def test_coalesce_applies_sequentially_in_batch(queue, exists):
     queue.lease_next(ACME, "embed", worker_id="opens a window")
@@ -323,6 +348,7 @@ def test_coalesce_applies_sequentially_in_batch(queue, exists):
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_idempotency_lookup_sees_earlier_changes_in_batch(queue):
     outcomes = queue.enqueue_many(
         ACME,
@@ -340,6 +366,7 @@ def test_idempotency_lookup_sees_earlier_changes_in_batch(queue):
     assert [job.is_new for job in outcomes] == [True, False, False, True, False]
 
 
+@pytest.mark.quick
 def test_successor_can_reuse_unique_key(queue):
     queue.enqueue(ACME, "embed", unique=Unique("k"))
     for _ in range(3):
@@ -348,6 +375,7 @@ def test_successor_can_reuse_unique_key(queue):
     assert queue.counts(ACME)[JobState.COMPLETED] == 3
 
 
+@pytest.mark.quick
 def test_unique_check_sees_earlier_operations_in_transaction(queue, assert_rejected):
     job = queue.enqueue(ACME, "embed", unique=Unique("k"))
     leased = lease(queue)
@@ -371,6 +399,7 @@ def test_unique_check_sees_earlier_operations_in_transaction(queue, assert_rejec
         tx.enqueue(ACME, "embed", unique=Unique("other", on_conflict="raise"))
 
 
+@pytest.mark.quick
 def test_archive_keeps_unique_key_and_purge_frees_it(queue):
     job = queue.enqueue(ACME, "embed", idempotency_key="i", unique=Unique("k", 3600))
     queue.complete(lease(queue))
@@ -396,7 +425,8 @@ def test_key_and_job_locks_do_not_deadlock(queue, run_concurrently):
     def by_keys(first, second):
         for number in range(60):
             policy = ("return", "coalesce", "replace")[number % 3]
-            queue.enqueue_many(ACME, [spec(on_conflict=policy, key=first), spec(key=second, idempotency_key=first)])
+            specs = [spec(on_conflict=policy, key=first), spec(key=second, idempotency_key=first)]
+            queue.enqueue_many(ACME, specs, atomic=False)
 
     def by_id():
         for _ in range(60):
@@ -409,6 +439,7 @@ def test_key_and_job_locks_do_not_deadlock(queue, run_concurrently):
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_transaction_applies_enqueues_after_other_operations(queue):
     queue.enqueue(ACME, "embed", unique=Unique("k"))
     with queue.transaction() as tx:
@@ -450,6 +481,7 @@ def test_retry_conflicts_with_current_key_holder(queue, assert_rejected, until, 
     assert conflict.value.job_id == holder.job_id
 
 
+@pytest.mark.quick
 def test_retry_reacquires_free_unique_key(queue):
     [job] = dead_jobs(queue)
     queue.cancel(ACME, enqueue_with_key(queue).job_id)
@@ -459,6 +491,7 @@ def test_retry_reacquires_free_unique_key(queue):
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_replaced_job_cannot_be_retried_while_replacement_holds_key(queue, assert_rejected):
     job = enqueue_with_key(queue)
     new = enqueue_with_key(queue, on_conflict="replace")
@@ -469,6 +502,7 @@ def test_replaced_job_cannot_be_retried_while_replacement_holds_key(queue, asser
     assert queue.retry(ACME, job.job_id).state == JobState.PENDING
 
 
+@pytest.mark.quick
 def test_bulk_retry_restores_one_job_per_unique_key(queue):
     jobs = [*dead_jobs(queue, 3), *dead_jobs(queue, key="other"), *dead_jobs(queue, key="taken")]
     enqueue_with_key(queue, "taken")
@@ -481,6 +515,7 @@ def test_bulk_retry_restores_one_job_per_unique_key(queue):
     assert queue.fsck().found == {}
 
 
+@pytest.mark.quick
 def test_retry_in_transaction_sees_earlier_operations(queue, assert_rejected):
     first, second = dead_jobs(queue, 2)
     holder = enqueue_with_key(queue)

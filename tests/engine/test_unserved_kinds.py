@@ -1,8 +1,12 @@
 """Kinds that have waiting jobs and no worker."""
 
+import pytest
+
 from telha_queue import Exact, JobSpec, Scope
 from telha_queue.render.workers import UNSERVED_AFTER_SECS, UnservedKind, unserved_kinds
 from telha_queue.reports import WORKER_EXPIRY_SECS
+
+pytestmark = pytest.mark.quick
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 

@@ -5,6 +5,8 @@ import pytest
 from telha_queue import JobSpec, Scope
 from telha_queue.render.workers import UNSERVED_AFTER_SECS, UnservedKind, unserved_kinds
 
+pytestmark = pytest.mark.quick
+
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 
 

@@ -16,6 +16,7 @@ def ids(workers):
     return [worker.worker_id for worker in workers]
 
 
+@pytest.mark.quick
 def test_announcement_is_listed_until_withdrawn(queue, clock):
     kinds = [Exact("mail"), "sync:", "mail"]
     queue.announce_worker(ACME, kinds, worker_id="wé'", started_at=7, concurrency=4, running=1, schedules=[SCHEDULE])
@@ -28,6 +29,7 @@ def test_announcement_is_listed_until_withdrawn(queue, clock):
     assert queue.workers() == []
 
 
+@pytest.mark.quick
 def test_entry_expires_unless_refreshed(queue, clock):
     for name in ("quiet", "alive"):
         queue.announce_worker(None, worker_id=name, started_at=0)
@@ -38,6 +40,7 @@ def test_entry_expires_unless_refreshed(queue, clock):
     assert ids(queue.workers()) == ["alive"]
 
 
+@pytest.mark.quick
 def test_scope_selects_workers_that_can_lease_from_it(queue):
     for name, scope in (("a", ACME), ("g", GLOBEX), ("all", None), ("system", Scope.SYSTEM), ("g", ACME)):
         queue.announce_worker(scope, worker_id=name, started_at=0)
@@ -47,6 +50,7 @@ def test_scope_selects_workers_that_can_lease_from_it(queue):
     assert queue.scopes() == []
 
 
+@pytest.mark.quick
 def test_workers_that_share_an_id_are_separate(queue):
     for started_at in (2, 1):
         queue.announce_worker(None, worker_id="w", started_at=started_at)
@@ -55,6 +59,7 @@ def test_workers_that_share_an_id_are_separate(queue):
     assert [worker.started_at for worker in queue.workers()] == [2]
 
 
+@pytest.mark.quick
 def test_list_is_bounded_per_scope_and_in_total(queue, clock, monkeypatch):
     for name in ("rules.workers", "postgres.monitoring"):
         if module := sys.modules.get(f"telha_queue.engines.{name}"):
@@ -95,7 +100,6 @@ def test_list_is_bounded_per_scope_and_in_total(queue, clock, monkeypatch):
         {"schedules": [SCHEDULE._replace(ticks=(1, 2, 3, 4, 5))]},
     ],
 )
-@pytest.mark.matrix(keep=["memory-*"])
 def test_invalid_announcement_is_rejected(queue, change):
     with pytest.raises(InvalidArgument):
         queue.announce_worker(**{"scope": None, "worker_id": "w", "started_at": 0, **change})

@@ -7,19 +7,19 @@ writes go through `engines.rules`, and a single lock makes each operation atomic
 from __future__ import annotations
 
 import builtins
-import os
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from heapq import nlargest
 from itertools import islice
 from secrets import randbits
-from typing import Any, Never
+from typing import Any
 
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import (
     MAX_LEASE_BYTES,
     Capabilities,
     DataWrite,
+    Engine,
     FailureInfo,
     FinishResult,
     JobGroup,
@@ -53,7 +53,6 @@ from telha_queue.engines.rules.limits import key_order, matches_kind
 from telha_queue.engines.rules.prefetch import may_prefetch
 from telha_queue.engines.rules.store import JobKey, KeyType, StoredJob, get
 from telha_queue.engines.rules.workers import WorkerRegistry
-from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import (
     FINISHED_STATES,
     ID_BYTES,
@@ -66,18 +65,17 @@ from telha_queue.job import (
 )
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Operation, is_expired
-from telha_queue.reports import Changes, FsckReport, Pause, Setting, SnapshotReport, WorkerInfo
+from telha_queue.reports import Changes, FsckReport, Pause, Setting, WorkerInfo
 from telha_queue.scope import Scope, warn_if_lookalike
 
 
-class MemoryEngine:
+class MemoryEngine(Engine):
     """Stores jobs in process memory. See `Engine` for the contract of each method.
 
     `id_bits(62)` supplies the random bits of a job id. Tests override it to get predictable ids.
     """
 
     capabilities = Capabilities(durable=False, single_owner=False)
-    recovered = None
     failure = None
 
     def __init__(self, config: QueueConfig | None = None, *, id_bits: Callable[[int], int] = randbits) -> None:
@@ -97,6 +95,10 @@ class MemoryEngine:
         warn_if_lookalike(name, self.scope_of)
         with self._monitor.locked():
             self._store.scope_names[scope] = name
+
+    def forget_scope(self, scope: bytes) -> None:
+        with self._monitor.locked():
+            self._store.scope_names.pop(scope, None)
 
     def enqueue(self, scope: bytes, job: NewJob, now_us: int) -> JobRecord:
         return updates.records(self.enqueue_many(scope, [job], True, now_us))[0]
@@ -497,12 +499,6 @@ class MemoryEngine:
     def fsck(self, repair: bool) -> FsckReport:
         jobs = sum(self.counts(None, None).values()) + self.archived_estimate()
         return owned_rows.check(self, repair, FsckReport(jobs, {}, {}))
-
-    def snapshot(self, directory: str | os.PathLike[str]) -> SnapshotReport:
-        raise UnsupportedByEngine("snapshots require a queue in a directory")
-
-    def renewer(self) -> Never:
-        raise UnsupportedByEngine("the native lease keeper requires a queue in a directory")
 
     def close(self) -> None:
         with self._monitor.closing():

@@ -9,9 +9,21 @@ from telha_queue.config import MAX_INLINE_BYTES, QueueConfig
 from telha_queue.engines.interface import DataWrite, JobGroup, JobUpdate, NewJob, Outcomes, TransactionResult
 from telha_queue.engines.rules import dependencies, keys, updates
 from telha_queue.engines.rules.limits import Backlog
-from telha_queue.engines.rules.store import Store, StoredJob, get
+from telha_queue.engines.rules.store import KeyType, Store, StoredJob, get
 from telha_queue.errors import BacklogFull, CorruptRecord, IdempotencyConflict, JobNotFound, UniqueConflict
-from telha_queue.job import CANCEL, DEBOUNCE, FINISHED_STATES, RAISE, REPLACE, RETURN, JobEvent, JobRecord, JobState
+from telha_queue.job import (
+    CANCEL,
+    DEBOUNCE,
+    RAISE,
+    REPLACE,
+    REPLACED_PREFIX,
+    RETURN,
+    UNTIL,
+    JobEvent,
+    JobRecord,
+    JobState,
+)
+from telha_queue.model.key_ownership import owns_unique_key
 from telha_queue.model.record import RecordFields, stored_cost
 from telha_queue.model.repeats import Repeats
 from telha_queue.model.transitions import Command, Operation, is_expired
@@ -98,11 +110,13 @@ def _enqueue(
     if duplicate is not None:
         return store.record(duplicate)
     unique_key, _, on_conflict = job.unique or (None, None, None)
-    owner = keys.unique_owner(store, scope, unique_key, now_us)
+    previous = keys.last_owner(store, scope, KeyType.UNIQUE, unique_key)
+    owner = previous if previous is not None and owns_unique_key(previous.fields, now_us) else None
     if owner is not None and on_conflict != REPLACE:
-        if on_conflict == RETURN:
+        is_same_kind = owner.fields.kind == job.kind
+        if on_conflict == RETURN and is_same_kind:
             return store.record(owner)
-        if on_conflict == RAISE or owner.fields.state != JobState.PENDING or owner.fields.kind != job.kind:
+        if on_conflict == RAISE or owner.fields.state != JobState.PENDING or not is_same_kind:
             raise UniqueConflict(UUID(bytes=owner.fields.job_id), state=owner.fields.state)
         if not is_expired(owner.fields, now_us):  # an expired owner would never run the new payload
             return store.record(_coalesce(store, owner, job, on_conflict == DEBOUNCE, now_us))
@@ -111,12 +125,29 @@ def _enqueue(
     if backlog is not None and not dies_at_once:
         backlog.require_room(scope, job, owner)
     stored = _insert(store, scope, job, depends_on, now_us)
-    if owner is not None and owner.fields.state not in FINISHED_STATES:
-        operation = Operation.CANCEL if on_conflict == REPLACE else Operation.EXPIRE
-        command = Command(operation, detail=f"replaced by {UUID(bytes=stored.fields.job_id)}")
-        # Read the owner again: it has changed if the new job depends on it.
-        updates.apply(store, get(store, scope, owner.fields.job_id), command, now_us)
+    if previous is not None and _supersedes(job, previous.fields, is_owner=owner is not None):
+        # Read the job again: it has changed if the new job depends on it.
+        replaced = get(store, scope, previous.fields.job_id)
+        new_id = str(UUID(bytes=stored.fields.job_id))
+        replaced = replaced._replace(fields=replaced.fields._replace(replaced_by=new_id))
+        if owner is None or owner.fields.state == JobState.DEAD:
+            store.put(replaced)
+        else:
+            operation = Operation.CANCEL if on_conflict == REPLACE else Operation.EXPIRE
+            updates.apply(store, replaced, Command(operation, detail=REPLACED_PREFIX + new_id), now_us)
     return store.record(stored, is_new=True)
+
+
+def _supersedes(job: NewJob, previous: RecordFields, *, is_owner: bool) -> bool:
+    """Whether a new job makes the work of its key's previous owner stale. Must match ext/ops/unique.pxd.
+
+    That job may have given up the key by starting or dying, and could still run again.
+    """
+    _, _, on_conflict = job.unique or (None, None, RETURN)
+    if on_conflict in (RETURN, RAISE) or previous.state == JobState.COMPLETED:
+        return False
+    has_lapsed = not is_owner and previous.unique_until not in UNTIL.values()
+    return not has_lapsed and (on_conflict == REPLACE or previous.kind == job.kind)
 
 
 def _insert(store: Store, scope: bytes, job: NewJob, depends_on: list[RecordFields], now_us: int) -> StoredJob:

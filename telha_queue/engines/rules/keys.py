@@ -20,7 +20,7 @@ def keys_of(scope: bytes, idempotency_key: str | None, unique_key: str | None) -
 
 def find_duplicate(store: Store, config: QueueConfig, scope: bytes, job: NewJob, now_us: int) -> StoredJob | None:
     """Return the owner of a new job's idempotency key. Raises IdempotencyConflict if kind or payload differ."""
-    owner = _last_owner(store, scope, KeyType.IDEMPOTENCY, job.idempotency_key)
+    owner = last_owner(store, scope, KeyType.IDEMPOTENCY, job.idempotency_key)
     if owner is None or not owns_idempotency_key(owner.fields, config, now_us):
         return None
     fields = owner.fields
@@ -31,7 +31,7 @@ def find_duplicate(store: Store, config: QueueConfig, scope: bytes, job: NewJob,
 
 def unique_owner(store: Store, scope: bytes, text: str | None, now_us: int) -> StoredJob | None:
     """Return the job that currently holds a unique key."""
-    owner = _last_owner(store, scope, KeyType.UNIQUE, text)
+    owner = last_owner(store, scope, KeyType.UNIQUE, text)
     return owner if owner is not None and owns_unique_key(owner.fields, now_us) else None
 
 
@@ -66,6 +66,7 @@ def _has_payload(store: Store, job: RecordFields, payload: bytes) -> bool:
     return job.payload_bytes == len(payload) and store.payload(job.job_id) == payload
 
 
-def _last_owner(store: Store, scope: bytes, key_type: KeyType, text: str | None) -> StoredJob | None:
+def last_owner(store: Store, scope: bytes, key_type: KeyType, text: str | None) -> StoredJob | None:
+    """Return the last job that acquired a key, whether or not it still holds it."""
     job_id = None if text is None else store.key_owner(JobKey(scope, key_type, text))
     return None if job_id is None else store.find(job_id)

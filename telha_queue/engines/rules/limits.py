@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from telha_queue._internal.overriding import with_override as with_override
-from telha_queue.config import CONTROL_KINDS
+from telha_queue.config import ADMITTED_HEADER, CONTROL_KINDS
 from telha_queue.engines.interface import KeyUsages, Kinds, LimitKey, LimitSpec, NewJob, OverrideSpec
 from telha_queue.engines.long_filter import LongFilter
 from telha_queue.engines.rules.store import StoredJob
@@ -88,6 +88,8 @@ class Backlog(NamedTuple):
 
     def require_room(self, scope: bytes, job: NewJob, replaced: StoredJob | None) -> None:
         """Raise BacklogFull unless a new job fits once the job that it replaces is cancelled."""
+        if ADMITTED_HEADER in (job.headers or ())[::2]:
+            return
         for limit in self.limits:
             if limit.waiting is None or (key := backlog_key(limit, scope, job.kind, job.group)) is None:
                 continue

@@ -1,4 +1,4 @@
-"""Archiving and purging finished jobs, on request or by age. docs/guides/operating.md states what retention keeps."""
+"""Archiving and purging finished jobs, on request or by age. docs/reference/storage.md states what retention keeps."""
 
 from __future__ import annotations
 
