@@ -19,7 +19,6 @@ from telha_queue._internal.retry_period import QueuedCalls, current_deadline, re
 from telha_queue.client.greenlets import blocking_load_error, in_greenlet, wait
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Engine
-from telha_queue.engines.optional import LeaseChecker
 from telha_queue.engines.postgres.database import CLOSE_STEP_SECS, MIN_POOL_WAIT_SECS, Database
 from telha_queue.engines.postgres.engine import PostgresEngine
 from telha_queue.engines.postgres.pool import exhausted
@@ -63,6 +62,10 @@ class AsyncEngine(PostgresEngine):
         super().close()
         self._executor.shutdown()
         self.urgent_executor.shutdown(wait=False)
+
+    def forget_scope(self, scope: bytes) -> None:
+        self._call("forget_scope", scope)
+        self._resolved_scopes.pop(scope, None)
 
     # Records call these on attribute access, possibly on the event loop, which must not block.
 
@@ -167,6 +170,7 @@ def _leases_in(result: object) -> list[JobRecord]:
     return [job for job in _jobs_in(result) if job.state is JobState.LEASED]
 
 
-for _name, _member in (vars(Engine) | vars(LeaseChecker)).items():
-    if callable(_member) and not _name.startswith("_") and _name not in vars(Waits) | vars(AsyncEngine):
+for _name, _member in vars(Engine).items():
+    _is_default = getattr(PostgresEngine, _name, None) is _member  # which makes no statement of its own
+    if callable(_member) and not (_name.startswith("_") or _is_default or _name in vars(Waits) | vars(AsyncEngine)):
         setattr(AsyncEngine, _name, partialmethod(AsyncEngine._call, _name))

@@ -11,7 +11,6 @@ from telha_queue._internal.clock import Clock
 from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.engine import ObservingEngine, PostgresEngine
-from telha_queue.engines.postgres.migration import existing_version
 from telha_queue.engines.postgres.session import Session
 from telha_queue.errors import InvalidArgument
 from telha_queue.facade import arguments as check
@@ -65,11 +64,10 @@ class PostgresQueue(Queue):
 
     @classmethod
     def inspect(cls, url: str, patience_secs: float) -> Self:
-        """Like `observe`, but leave the schema as it is, even if it is outdated. Only for reading."""
+        """Like `observe`, but never change the schema. Only for reading; check its `schema_version` first."""
         config = QueueConfig.from_env()
         database = Database(url, patience_secs=patience_secs, checks_schema=False)
         try:
-            database.run(partial(existing_version, address=database.address))
             return cls(ObservingEngine(database, config), config)
         except BaseException:
             database.close()

@@ -11,6 +11,12 @@ from telha_queue.engines.postgres.migration_script import latest_version as late
 from telha_queue.errors import InvalidArgument, short_repr
 
 
+def schema_version(url: str, patience_secs: float) -> int:
+    """Return the version of an existing queue's schema, without upgrading it."""
+    with closing(Database(url, patience_secs=patience_secs, checks_schema=False)) as database:
+        return database.run(lambda session: migration.existing_version(session, database.address))
+
+
 def migrate(url: str, *, patience_secs: float = 30) -> list[str]:
     """Create or upgrade the schema without blocking writers, and return the names of the applied migrations.
 

@@ -253,11 +253,11 @@ class Server(Endpoint):
 
 
 class PgBouncer(Endpoint):
-    """PgBouncer in transaction mode. Consecutive transactions of a client run in different server sessions."""
+    """PgBouncer. By default, consecutive transactions of a client run in different server sessions."""
 
     stop_signal = signal.SIGKILL
 
-    def __init__(self, server: Server, pool_size: int = 4) -> None:
+    def __init__(self, server: Server, pool_size: int = 4, mode: str = "transaction", rotates: bool = True) -> None:
         super().__init__()
         self._settings = [
             "[databases]",
@@ -266,8 +266,8 @@ class PgBouncer(Endpoint):
             f"unix_socket_dir = {self.directory}",
             "listen_port = 5432",
             "auth_type = any",
-            "pool_mode = transaction",
-            "server_round_robin = 1",
+            f"pool_mode = {mode}",
+            f"server_round_robin = {rotates:d}",
             f"default_pool_size = {pool_size}",
             f"min_pool_size = {pool_size}",
         ]

@@ -30,7 +30,6 @@ def connection(postgres, queue):
         yield opened
 
 
-@pytest.mark.matrix(keep=["psycopg"])
 @pytest.mark.parametrize("library", ["psycopg", "sqlalchemy", "django"])
 def test_example(postgres, library):
     command = [sys.executable, EXAMPLES / f"enqueue_with_{library}.py"]
@@ -66,6 +65,7 @@ def test_reset_of_attempts_follows_the_transaction(queue, connection, commits):
     assert queue.fail(lease, "error").attempts == (1 if commits else 2)  # not computed from a stale cached row
 
 
+@pytest.mark.quick
 def test_completion_follows_the_transaction(queue, connection):
     first = queue.enqueue(SCOPE, "k")
     dependent = queue.enqueue(SCOPE, "k", depends_on=[first.job_id])

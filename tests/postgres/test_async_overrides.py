@@ -8,6 +8,8 @@ import pytest
 from telha_queue import JobState, Scope, connect_async
 from telha_queue.errors import InvalidArgument
 
+pytestmark = pytest.mark.quick
+
 
 def test_reaping_ahead_of_the_database_clock_is_rejected(postgres_url):
     async def main():

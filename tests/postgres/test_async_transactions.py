@@ -99,6 +99,7 @@ def test_asyncpg_sends_every_kind_of_write_without_named_statements(run, postgre
         assert not (await queue.fsck()).findings
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("driver", DRIVERS)
 def test_rejections_spare_concurrent_calls(run, postgres, driver):
     @run
@@ -110,7 +111,6 @@ def test_rejections_spare_concurrent_calls(run, postgres, driver):
         assert len(await queue.list()) == 3
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("driver", DRIVERS)
 def test_cancelled_enqueue_leaves_the_transaction_usable(run, postgres, driver):
     @run
@@ -132,7 +132,6 @@ def test_cancelled_enqueue_leaves_the_transaction_usable(run, postgres, driver):
         assert await queue.list() == [kept]
 
 
-@pytest.mark.matrix
 def test_unusable_asyncpg_connections(run, postgres):
     @run
     async def _(queue, task):
@@ -152,7 +151,6 @@ def test_unusable_asyncpg_connections(run, postgres):
         assert await queue.list() == []
 
 
-@pytest.mark.matrix
 def test_enqueue_async_takes_a_blocking_connection(run, postgres):
     @run
     async def _(queue, task):
@@ -162,7 +160,6 @@ def test_enqueue_async_takes_a_blocking_connection(run, postgres):
         assert len(await queue.list()) == 1
 
 
-@pytest.mark.matrix
 def test_asyncpg_behind_pgbouncer(run, pgbouncer):
     @run
     async def _(queue, task):

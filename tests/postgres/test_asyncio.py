@@ -24,6 +24,7 @@ def run(postgres_url):
     return lambda scenario: asyncio.run(main(scenario))
 
 
+@pytest.mark.quick
 def test_job_life_cycle(run):
     @run
     async def _(queue):
@@ -81,7 +82,6 @@ def test_blocked_lease_exhausts_the_pool_and_is_released_on_cancel(
         assert [(job.state, job.attempts, job.lease_generation) for job in queue.list()] == [(JobState.PENDING, 0, 1)]
 
 
-@pytest.mark.matrix
 def test_close_does_not_wait_for_a_cancelled_lease_that_is_blocked(postgres, postgres_url, postgres_schema):
     async def main():
         queue = await connect_async(postgres_url, patience_secs=3 * TIMEOUT_SECS)

@@ -3,21 +3,19 @@
 import random
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from unittest.mock import Mock, patch
+from unittest.mock import patch
 
 import pytest
 
 from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope, connect
 from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.engines.memory.engine import MemoryEngine
-from telha_queue.engines.postgres import base, migration
+from telha_queue.engines.postgres import base
 from telha_queue.engines.postgres.database import MIN_STATEMENT_SECS
 from telha_queue.engines.rules import settings
-from telha_queue.errors import PermissionDenied
 from telha_queue.testing import ManualClock
 from tests.postgres.activity import wait_until_blocked
 from tests.postgres.engines import ids_of
-from tests.postgres.schemas import create_schema
 from tests.postgres.test_limits import add, lease, open_queue
 
 SCOPES = [Scope.named(name) for name in "abcde"]
@@ -151,13 +149,3 @@ def test_a_workers_writer_returns_while_the_scheduler_is_busy(postgres, postgres
             for job in running:
                 assert not pool.submit(skipping_locked, refill, queue, [job]).result(MIN_STATEMENT_SECS)
             assert queue.counts()[JobState.COMPLETED] == 2
-
-
-def test_a_role_that_cannot_migrate_leases_on_schema_4(postgres, postgres_url, postgres_schema, monkeypatch):
-    create_schema(postgres, postgres_schema, 4)
-    monkeypatch.setattr(migration, "upgrade", Mock(side_effect=PermissionDenied("not the owner")))
-    with open_queue(postgres_url, fairness="fair") as queue:
-        queue.set_limit("order", **ORDERED)
-        jobs = add(queue, "abab")
-        assert ids_of(skipping_locked(refill, queue, lease(queue, 4, None))) == ids_of(jobs[2:])
-        assert queue._engine.database.read("SELECT {schema}.schema_version()") == [(4,)]

@@ -5,13 +5,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from telha_queue import Exact, JobSpec, JobState, QueueConfig, Scope, Unique, connect, connect_async
-from telha_queue.engines.postgres import migration
-from telha_queue.errors import StorageError, TooBusy
+from telha_queue import Exact, JobSpec, QueueConfig, Scope, Unique, connect, connect_async
 from telha_queue.testing import ManualClock
 from tests.postgres.activity import wait_until_blocked
 from tests.postgres.engines import NOW
-from tests.postgres.schemas import create_schema
 from tests.postgres.test_limits import ACME, lease, race
 from tests.postgres.test_plans import drop_dead_entries, rows_read
 
@@ -56,7 +53,6 @@ def test_a_lease_counts_a_concurrent_one(postgres, queue):
     assert costs_of(race(postgres, queue, lambda: lease(queue, 1), lambda: lease(queue))) == [40]
 
 
-@pytest.mark.matrix
 def test_a_lease_counts_a_concurrent_report(postgres, queue):
     queue.set_limit("llm", by="scope", cost_rate=(100, 60))
     add(queue, 10, 10, 10)
@@ -64,7 +60,6 @@ def test_a_lease_counts_a_concurrent_report(postgres, queue):
     assert costs_of(race(postgres, queue, lambda: queue.report_cost(first, 90), lambda: lease(queue))) == [10]
 
 
-@pytest.mark.matrix
 def test_a_job_whose_cost_changes_during_a_lease_is_not_leased_at_the_old_one(postgres, queue):
     queue.set_limit("llm", by="scope", cost_rate=(100, 60))
     add(queue, 50)
@@ -78,7 +73,6 @@ def test_a_job_whose_cost_changes_during_a_lease_is_not_leased_at_the_old_one(po
     assert leased.result() == lease(queue) == []
 
 
-@pytest.mark.matrix
 def test_a_window_that_grows_during_a_lease_counts_the_earlier_costs(postgres, queue, clock):
     queue.set_limit("llm", by="kind", rate=(100, 10), cost_rate=(100, 10))
     queue.set_limit_override("llm", kind="embed", cost_rate=(100, 10))
@@ -96,7 +90,6 @@ def test_a_window_that_grows_during_a_lease_counts_the_earlier_costs(postgres, q
     assert costs_of(lease(queue)) == [30]
 
 
-@pytest.mark.matrix
 def test_concurrent_clients_fill_a_budget_exactly(postgres, queue, clock):
     queue.set_limit("all", by="all", cost_rate=(1000, 60))
     queue.set_limit("each", by="group", cost_rate=(300, 60))
@@ -117,7 +110,6 @@ def test_concurrent_clients_fill_a_budget_exactly(postgres, queue, clock):
         clock.advance(secs=61)
 
 
-@pytest.mark.matrix
 def test_locked_jobs_close_no_lane(postgres, queue):
     queue.set_limit("llm", by="scope", cost_rate=(100, 60))
     add(queue, 50)
@@ -130,7 +122,6 @@ def test_locked_jobs_close_no_lane(postgres, queue):
     assert costs_of(lease(queue)) == [10]
 
 
-@pytest.mark.matrix
 def test_an_override_waits_for_a_locked_oversized_job_without_stopping_leases(postgres, queue):
     queue.set_limit("llm", by="scope", cost_rate=(100, 60))
     [oversized] = add(queue, 101)
@@ -145,7 +136,6 @@ def test_an_override_waits_for_a_locked_oversized_job_without_stopping_leases(po
     assert costs_of(lease(queue)) == [101]
 
 
-@pytest.mark.matrix
 def test_a_cost_commits_with_the_application_transaction(postgres, queue):
     queue.set_limit("llm", by="scope", cost_rate=(100, 60))
     with postgres.connect(autocommit=False) as connection:
@@ -157,7 +147,6 @@ def test_a_cost_commits_with_the_application_transaction(postgres, queue):
     assert costs_of(lease(queue)) == [60]
 
 
-@pytest.mark.matrix
 def test_an_async_waiter_gets_a_job_when_a_cost_is_lowered(postgres_url):
     async def main():
         async with connect_async(postgres_url) as queue:
@@ -173,7 +162,6 @@ def test_an_async_waiter_gets_a_job_when_a_cost_is_lowered(postgres_url):
 
 @pytest.mark.parametrize("statistics", ["none", "empty", "current"])
 @pytest.mark.parametrize("by", ["group", "scope", "all"])
-@pytest.mark.matrix
 def test_windows_overrides_and_oversized_jobs_are_not_read(postgres_url, clock, by, statistics):
     def run_jobs():
         for scope in (ACME, None):
@@ -207,7 +195,6 @@ def test_windows_overrides_and_oversized_jobs_are_not_read(postgres_url, clock, 
 
 @pytest.mark.parametrize("by", ["group", "scope"])
 @pytest.mark.parametrize("is_kept", [False, True])
-@pytest.mark.matrix
 def test_saturated_keys_are_not_visited(queue, by, is_kept):
     queue.set_limit("llm", by=by, cost_rate=(100, 60))
     keys = [{"scope": Scope.named(str(n)) if by == "scope" else ACME, "group": str(n)} for n in range(150)]
@@ -224,7 +211,6 @@ def test_saturated_keys_are_not_visited(queue, by, is_kept):
     assert queue.next_due(None, "embed", queue.ready_ticket(None)) == NOW + 60_000_000
 
 
-@pytest.mark.matrix
 def test_room_is_kept_for_a_job_behind_a_paused_backlog(queue):
     queue.set_limit("llm", by="all", cost_rate=(100, 60))
     paused, other = Scope.named("paused"), Scope.named("other")
@@ -235,7 +221,6 @@ def test_room_is_kept_for_a_job_behind_a_paused_backlog(queue):
     assert costs_of(lease(queue)) == [20]
 
 
-@pytest.mark.matrix
 def test_oldest_ready_finds_a_free_lane_behind_blocked_ones(queue):
     queue.set_limit("llm", by="group", cost_rate=(100, 60))
     queue.enqueue_many(ACME, [JobSpec("embed", cost=60, group=str(group)) for group in range(50)] * 2)
@@ -275,7 +260,6 @@ def test_rows_are_deleted_once_they_have_no_effect(queue, clock):
         "INSERT INTO {schema}.key_setting VALUES ('llm', 'embed', 'kind', 1)",
     ],
 )
-@pytest.mark.matrix
 def test_fsck_repairs_the_rows_of_budgets(queue, damage):
     queue.set_limit("llm", by="all", cost_rate=(100, 60))
     add(queue, 101, 60, 70)
@@ -285,7 +269,6 @@ def test_fsck_repairs_the_rows_of_budgets(queue, damage):
     assert lease(queue) == []
 
 
-@pytest.mark.matrix
 def test_fsck_releases_a_job_that_is_no_longer_oversized(queue):
     queue.set_limit("llm", by="all", cost_rate=(100, 60))
     add(queue, 101)
@@ -293,38 +276,6 @@ def test_fsck_releases_a_job_that_is_no_longer_oversized(queue):
     queue.database.write("UPDATE {schema}.limit_budget SET cost_count = 101")
     assert queue.fsck(repair=True).repaired == {"limit_wrong": 1}
     assert costs_of(lease(queue)) == [101]
-
-
-@pytest.mark.matrix
-def test_schema_2_keeps_its_features_and_refuses_the_new_ones(postgres, postgres_url, postgres_schema, monkeypatch):
-    def refuse(*_):
-        raise TooBusy("locked")
-
-    create_schema(postgres, postgres_schema, 2)
-    with monkeypatch.context() as patch:
-        patch.setattr(migration, "upgrade", refuse)
-        queue = connect(postgres_url)
-    with queue:
-        queue.set_limit("one", by="scope", running=1, rate=(9, 60))
-        first, second = add(queue, 1, 1)
-        queue.pause(ACME)
-        assert (len(queue.paused()), lease(queue, wait_secs=0.001), queue.resume(ACME)) == (1, [], True)
-        assert queue.oldest_ready() == first.created_at
-        assert queue.ready_count() == len(lease(queue)) == 1
-        assert [reason.reason for reason in queue.why_waiting(second)] == ["running"]
-        assert [usage.running for usage in queue.limit_usage("one")] == [1]
-        assert (queue.limit_overrides("one"), queue.fsck().found) == ([], {})
-        for call in (
-            lambda: add(queue, 5),
-            lambda: queue.set_limit("one", cost_rate=(1, 1)),
-            lambda: queue.pause(ACME, duration_secs=1),
-        ):
-            with pytest.raises(StorageError, match="telha migrate"):
-                call()
-        assert (queue.counts()[JobState.PENDING], queue.paused(), queue.limits()[0].running) == (1, [], 1)
-        queue.reopen()
-        queue.pause(ACME, duration_secs=60)
-        assert queue.paused()[0].until is not None
 
 
 def test_fair_lease_takes_no_later_job_of_a_refused_group(postgres_url, clock):
@@ -335,6 +286,7 @@ def test_fair_lease_takes_no_later_job_of_a_refused_group(postgres_url, clock):
         assert [costs_of(lease(queue, 1, None)) for _ in range(3)] == [[5], [1], []]
 
 
+@pytest.mark.quick
 def test_the_priorities_of_one_group_do_not_hide_when_another_fits(postgres_url, clock):
     with connect(postgres_url, clock=clock) as queue:
         queue.set_limit("one", by="group", running=1)

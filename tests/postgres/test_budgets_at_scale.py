@@ -9,8 +9,6 @@ from tests.postgres.test_budgets import ALL_ROWS, add, costs_of
 from tests.postgres.test_limits import ACME, lease
 from tests.postgres.test_plans import drop_dead_entries, rows_read
 
-pytestmark = pytest.mark.matrix
-
 BUDGET_READS = """
 SELECT sum(pg_stat_get_xact_numscans(oid))::bigint FROM pg_class
 WHERE relnamespace = $1::text::regnamespace AND relname ~ '^limit_budget'

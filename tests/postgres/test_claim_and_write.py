@@ -145,6 +145,7 @@ def test_a_corrupt_row_is_kept_and_skipped(engine):
         engine.find(corrupt)
 
 
+@pytest.mark.quick
 def test_a_wrong_time_does_no_harm(postgres_url):
     with open_engine(postgres_url, checks_clock=True) as engine:
         now = engine.database.clock()

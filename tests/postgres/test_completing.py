@@ -72,7 +72,6 @@ def warnings(caplog):
     return [record.getMessage() for record in caplog.records if record.levelno >= logging.WARNING]
 
 
-@pytest.mark.matrix(keep=["async-asyncpg"])
 @pytest.mark.parametrize("kind", KINDS)
 def test_async_block_follows_the_transaction(app, postgres, ledger, receipt, kind):
     @app.task
@@ -100,7 +99,6 @@ def test_async_block_follows_the_transaction(app, postgres, ledger, receipt, kin
     }
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("library", ["session", "connection", "django"])
 def test_blocking_libraries(postgres, postgres_url, ledger, library):
     program = f"""
@@ -159,7 +157,6 @@ def test_commit_counts_as_success(app, connect, receipt, caplog, is_plain, runne
     assert warnings(caplog) == []
 
 
-@pytest.mark.matrix
 def test_commit_through_another_queue_object_counts_as_success(app, postgres, postgres_url, receipt, caplog):
     @app.task
     async def charge() -> None:
@@ -173,7 +170,6 @@ def test_commit_through_another_queue_object_counts_as_success(app, postgres, po
     assert warnings(caplog) == []
 
 
-@pytest.mark.matrix(keep=["commit-timeout", "rollback-return"])
 @pytest.mark.parametrize("ending", ["return", "raise", "timeout", "stop"])
 @pytest.mark.parametrize("how", ["commit", "rollback"])
 def test_open_transaction_delays_only_its_job(app, connect, ledger, receipt, how, ending):
@@ -219,7 +215,6 @@ def test_open_transaction_delays_only_its_job(app, connect, ledger, receipt, how
     assert ledger.amounts() == ([1] if how == "commit" else [])
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("how", ["commit", "rollback"])
 def test_on_dead_follows_an_open_transaction(app, connect, receipt, how):
     connection = connect()
@@ -258,6 +253,7 @@ def test_lost_lease_rolls_the_rows_back(app, connect, ledger, loss):
     assert (record.dead_reason, ledger.amounts()) == ("cancelled" if loss == "cancel" else "poison", [])
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("runner", ["worker", "run_due"])
 def test_completion_under_a_later_lease_is_not_adopted(app, connect, runner):
     jobs = SimpleQueue()
@@ -343,7 +339,7 @@ def test_nothing_undoes_a_commit(app, connect, receipt, caplog, afterwards):
 
 def test_invalid_use(app, connect, ledger):
     @app.task(max_attempts=1)
-    def charge() -> int:
+    def charge() -> int | None:
         job, connection = current_job(), connect()
         with pytest.raises(errors.InvalidArgument, match="autocommit"), job.completing(using=connect(autocommit=True)):
             pytest.fail("the block would commit its rows alone")
@@ -391,7 +387,6 @@ def test_async_handler_times_out_while_its_block_waits(app, postgres, postgres_s
     assert ledger.amounts() == []
 
 
-@pytest.mark.matrix
 def test_export_and_import_see_only_a_committed_completion(app, postgres_url, make_postgres_url, connect, receipt):
     exports = []
 
@@ -451,11 +446,10 @@ app.worker(lease_ttl_secs=1, concurrency=4, exclude="charge" if point == "releas
 """
 
 
-@pytest.mark.matrix
 @pytest.mark.timeout(180)
-@pytest.mark.parametrize("survivor", ["current", "0.4.0"])
+@pytest.mark.parametrize("survivor", ["current", "previous"])
 def test_workflows_child_writes_once_although_workers_are_killed(app, postgres, postgres_url, ledger, survivor):
-    """The other jobs of a killed worker are at random points. 0.4.0 reaps, and runs the workflow but no child."""
+    """The other jobs of a killed worker are at random points. The previous release runs only the workflow."""
     command = [sys.executable, "-c", WORKER, postgres_url, postgres.dsn, ledger.insert("%s")]
     handle = app.enqueue("order")
     with ExitStack() as stack:
@@ -465,8 +459,8 @@ def test_workflows_child_writes_once_although_workers_are_killed(app, postgres, 
             stack.callback(process.kill)
             return process
 
-        if survivor == "0.4.0":
-            start("released", build_release("144b3ad6"))
+        if survivor == "previous":
+            start("released", build_release())
         for point in ["inserted", "written", "committed"] * 2:
             assert start(point).wait(60) == -9
         start("never")

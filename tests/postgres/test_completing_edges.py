@@ -65,17 +65,17 @@ async def execute(caller, kind, statement):
     await done(caller.source.execute(statement if kind.startswith(("async", "psy")) else text(statement)))
 
 
-@pytest.mark.matrix(keep=["nothing-async-asyncpg"])
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.parametrize("then", ["nothing", "close", "begin", "fail"])
 def test_first_transaction_decides(app, postgres, ledger, receipt, caplog, kind, then):
     @app.task(max_attempts=3)
     async def charge() -> int:
         job = current_job()
-        async with Caller(postgres.dsn, kind) as caller, job.completing(using=caller.source, value=job.attempt) as tx:
-            await execute(caller, kind, ledger.insert(job.attempt))
+        number = job.record.lease_generation
+        async with Caller(postgres.dsn, kind) as caller, job.completing(using=caller.source, value=number) as tx:
+            await execute(caller, kind, ledger.insert(number))
             tx.enqueue_many(job.scope, [receipt.spec()])
-            await caller.end("rollback" if job.attempt == 1 else "commit")
+            await caller.end("rollback" if number == 1 else "commit")
             if then == "close":
                 await done(caller.source.close())
             elif then != "nothing":
@@ -85,16 +85,30 @@ def test_first_transaction_decides(app, postgres, ledger, receipt, caplog, kind,
                     await execute(caller, kind, "SELECT 1 / 0")
 
     first = charge.enqueue()
-    second = receipt.options(depends_on=[first]).enqueue()
     with app.worker(**NO_REAPER) as worker:
-        second.result(TIMEOUT_SECS)
+        if then != "fail":
+            with pytest.raises(errors.JobFailed, match=r"not_retryable: .* ended inside"):
+                first.result(TIMEOUT_SECS)
+            app.queue.retry(first.scope, first.job_id)
+        receipt.options(depends_on=[first]).enqueue().result(TIMEOUT_SECS)
     assert (first.result(0), ledger.amounts(), len(app.queue.list(kinds="receipt"))) == (2, [2], 2)
-    assert then == "fail" or "ended inside" in first.record().last_error
     assert worker.counters.kinds["charge"].endings["completed"] == 1
     assert sum("not atomic" in line for line in warnings(caplog)) == 1
 
 
-@pytest.mark.matrix(keep=["async-asyncpg"])
+def test_rows_that_follow_a_rollback_in_the_block_are_not_repeated(app, connect, ledger, run):
+    @app.task
+    def charge() -> None:
+        connection = connect()
+        with current_job().completing(using=connection):
+            connection.rollback()
+            connection.execute(ledger.insert(5))
+            connection.commit()
+
+    run(handle := charge.enqueue())
+    assert (handle.record().dead_reason, ledger.amounts()) == ("not_retryable", [5])
+
+
 @pytest.mark.parametrize("kind", KINDS)
 def test_rollback_of_the_blocks_later_rows_retries_the_job(app, postgres, ledger, caplog, kind):
     @app.task
@@ -115,7 +129,6 @@ def test_rollback_of_the_blocks_later_rows_retries_the_job(app, postgres, ledger
 
 @pytest.mark.parametrize("loss", ["lease", "connection"])
 @pytest.mark.parametrize("kind", KINDS)
-@pytest.mark.matrix
 def test_block_raises_if_its_later_rows_cannot_commit_with_the_job(app, postgres, ledger, kind, loss):
     writers = f"pg_locks WHERE relation = '{ledger.name}'::regclass"
 
@@ -155,7 +168,6 @@ def test_full_backlog_neither_repeats_nor_loses_rows(app, connect, ledger, recei
     assert (handle.record().state, ledger.amounts()) == (JobState.COMPLETED, amounts)
 
 
-@pytest.mark.matrix
 def test_commit_that_reuses_the_id_after_a_crash_is_not_the_blocks():
     def crash(connection):
         """Kill the backend, and commit other transactions until one has had the ID of the connection's."""
@@ -244,7 +256,6 @@ def test_swapped_items_store_everything_once_and_warn_once(app, connect, ledger,
     assert ["not atomic" in line for line in warnings(caplog)] == [True]
 
 
-@pytest.mark.matrix
 def test_asyncpg_connection_may_be_back_in_its_pool(app, postgres, ledger):
     @app.task(max_attempts=1)
     async def charge() -> None:
@@ -259,7 +270,6 @@ def test_asyncpg_connection_may_be_back_in_its_pool(app, postgres, ledger):
     assert ([job.state for job in run_due(app.queue, app.tasks)], ledger.amounts()) == ([JobState.COMPLETED], [1])
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("how", ["commit", "close"])
 def test_django(postgres, postgres_url, ledger, how):
     program = f"""
@@ -279,19 +289,18 @@ def charge() -> int:
     transaction.set_autocommit(False)
     with job.completing(using=db.connection, value=job.attempt):
         db.connection.cursor().execute({ledger.insert("%d")!r} % job.attempt)
-        transaction.rollback() if job.attempt == 1 else transaction.commit()
+        transaction.commit()
         if {how!r} == "close":
             db.connection.close()
     transaction.set_autocommit(True)  # raises if the block has begun another transaction
 
 with app.worker():
-    assert charge.enqueue().result(20) == 2
+    assert charge.enqueue().result(20) == 1
 """
     result = subprocess.run([sys.executable, "-c", program], check=True, timeout=60, capture_output=True, text=True)
-    assert (ledger.amounts(), "after completing" in result.stderr) == ([2], False)
+    assert (ledger.amounts(), "after completing" in result.stderr) == ([1], False)
 
 
-@pytest.mark.matrix
 def test_savepoints_and_joined_sessions_stay_atomic(app, postgres, connect, ledger, caplog, exhausted_pool):
     @app.task
     def nested() -> None:
@@ -333,7 +342,6 @@ def test_exception_in_the_block_retries_and_a_later_one_does_not(app, connect, l
     assert any("after completing the job: ValueError" in line for line in warnings(caplog))
 
 
-@pytest.mark.matrix(keep=["stop"])
 @pytest.mark.parametrize("ending", ["timeout", "stop", "cancel"])
 def test_handler_that_is_cut_short_after_the_block(app, connect, ledger, ending):
     has_committed = threading.Event()
@@ -386,7 +394,6 @@ def declare(app, style, body, **options):
     return app.task("charge", **options)(coroutine if style == "async" else lambda: body(current_job())).enqueue()
 
 
-@pytest.mark.matrix(keep=["False-sync", "True-async"])
 @pytest.mark.parametrize("style", ["sync", "async", "batch"])
 @pytest.mark.parametrize("is_caught", [False, True])
 def test_reports_of_a_failed_block_wait_for_the_middleware(pooled, style, is_caught):
@@ -407,7 +414,6 @@ def test_reports_of_a_failed_block_wait_for_the_middleware(pooled, style, is_cau
     assert record.state is JobState.COMPLETED if is_caught else "declined" in record.last_error
 
 
-@pytest.mark.matrix(keep=["sync"])
 @pytest.mark.parametrize("style", ["sync", "async", "batch"])
 def test_status_that_a_pooler_withholds_is_read_after_the_middleware(pooled, ledger, monkeypatch, style):
     def charge(job):
@@ -426,7 +432,6 @@ def test_status_that_a_pooler_withholds_is_read_after_the_middleware(pooled, led
     assert (ledger.amounts(), len(app.queue.list(kinds="mail"))) == ([2], 1)
 
 
-@pytest.mark.matrix
 def test_workflow_gathers_a_batch_that_commits_once(app, connect, ledger):
     @app.task(batch=3)
     def charge(amount: list[int]) -> list[int]:
@@ -446,7 +451,6 @@ def test_workflow_gathers_a_batch_that_commits_once(app, connect, ledger):
     assert ledger.amounts() == [1, 2, 3]
 
 
-@pytest.mark.matrix(keep=["commit-async-asyncpg"])
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.parametrize("how", ["commit", "rollback", "repeat", "inside"])
 def test_reports_need_no_other_connection(app, postgres, ledger, receipt, exhausted_pool, kind, how):
@@ -515,7 +519,6 @@ def test_buffered_progress_does_not_prevent_a_late_completion(app, connect, ledg
     assert ledger.amounts() == [1]
 
 
-@pytest.mark.matrix
 def test_more_handlers_than_a_pooler_has_connections(postgres, postgres_schema):
     together = threading.Barrier(4)
     with PgBouncer(postgres, pool_size=2) as pooler, closing(App(pooler.url(schema=postgres_schema))) as app:

@@ -59,6 +59,7 @@ def run_program(program, url):
     return result.stdout
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("scheme", ["postgres", "postgresql", "postgresql+psycopg"])
 def test_url_is_split(scheme):
     address = parse_url(f"{scheme}://u:a%40b@h1:1,h2:2/db?schema=Q&sslpassword=x&pool_size=3&listen_port=9\n")
@@ -68,6 +69,7 @@ def test_url_is_split(scheme):
     assert "a@b" not in repr(address)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     "rest",
     ["u:a@{}@h/d", "u:{}/a@h/d", "u:{}%zz@h/d", "h?password=a@{}", "h/d?password=a&{}", "u:{}@[h", "u:{}", "u:{}\0@h"],
@@ -79,6 +81,7 @@ def test_malformed_url_is_not_quoted(rest):
     assert SECRET not in "".join(traceback.format_exception(caught.value)) + redact(url)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("address", [f"postgressql://u:{SECRET}@h/d", f"host=h password={SECRET}"])
 def test_mistyped_address_is_not_quoted(assert_fails, address):
     assert_fails(address, errors.ConfigError, "postgresql://")
@@ -164,7 +167,6 @@ def test_read_only_server(assert_fails, postgres, attributes):
     assert_fails(url, errors.ServerUnreachable, "standby or is read-only")
 
 
-@pytest.mark.matrix
 def test_standby_is_skipped_and_an_outage_is_reported(assert_fails):
     with Server() as primary, Server(standby_of=primary) as standby:
         assert_fails(standby.url(), errors.ServerUnreachable, "is a standby")
@@ -280,7 +282,6 @@ def test_clock_follows_a_database_that_steps_back(postgres_url):
         assert queue.enqueue(SCOPE, "k").created_at < future_us
 
 
-@pytest.mark.matrix
 def test_fork_and_asyncio_work_without_grpc(postgres_url):
     program = """if True:
         import asyncio, os, sys

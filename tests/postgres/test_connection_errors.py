@@ -24,6 +24,7 @@ def hosts(*messages):
     return "\n".join([messages[-1], "Multiple connection attempts failed. All failures were:", *lines])
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("message", "expected"),
     [
@@ -45,12 +46,12 @@ def test_classification(message, expected):
     assert type(connection_error(psycopg.OperationalError(message), "url")) is expected
 
 
+@pytest.mark.quick
 def test_permanent_error_of_every_host_is_not_retried(postgres):
     with pytest.raises(ConfigError, match="does not exist"):
         connect(url_of(postgres.directory, postgres.directory, database="absent"), patience_secs=0)
 
 
-@pytest.mark.matrix
 def test_application_connection_must_lead_to_the_same_server():
     with Server() as server, Server() as other, connect(server.dsn) as queue:
         connect(other.dsn).close()

@@ -10,7 +10,6 @@ from tests.postgres.schemas import create_schema
 ACME = Scope.named("acme")
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("by", ["scope", "group"])
 def test_upgrade_opens_the_closed_lanes_of_control_jobs(postgres, postgres_url, postgres_schema, by):
     create_schema(postgres, postgres_schema, 2)

@@ -19,6 +19,7 @@ from tests.postgres.copies import open_queue
 from tests.postgres.copies import stored as stored
 
 
+@pytest.mark.quick
 def test_a_released_queue_survives_the_round_trip(stored, postgres_url, tmp_path):
     expected = json.loads((STORED / "format_1/contents.json").read_text())
     back = tmp_path / "back"
@@ -79,7 +80,6 @@ def test_leases_stay_fenced_and_logged_dependencies_stay_settled(ends):
         assert queue.fsck().found == {}
 
 
-@pytest.mark.matrix
 def test_budgets_overrides_and_timed_pauses_stay_in_force(ends):
     source, target = ends
     with open_queue(source) as queue:
@@ -94,7 +94,6 @@ def test_budgets_overrides_and_timed_pauses_stay_in_force(ends):
         check_budgets(queue, clock)
 
 
-@pytest.mark.matrix
 def test_limits_starts_and_weights_stay_in_force(ends):
     source, target = ends
     clock = ManualClock(START_US)
@@ -107,7 +106,6 @@ def test_limits_starts_and_weights_stay_in_force(ends):
         assert queue.fsck().found == {}
 
 
-@pytest.mark.matrix
 def test_a_queue_without_jobs_keeps_its_clock_and_feed_position(ends):
     source, target = ends
     with open_queue(source, ManualClock(START_US + 10**9)) as queue:
@@ -121,7 +119,6 @@ def test_a_queue_without_jobs_keeps_its_clock_and_feed_position(ends):
         assert (queue.counts_by_kind(), queue.fsck().found) == ({}, {})
 
 
-@pytest.mark.matrix
 def test_unreleased_dependents_and_unnumbered_changes_are_copied(postgres_url, tmp_path, monkeypatch):
     with monkeypatch.context() as patch, connect(postgres_url) as queue:
         patch.setattr(PostgresEngine, "release_dependents", lambda *_: None)
@@ -136,7 +133,6 @@ def test_unreleased_dependents_and_unnumbered_changes_are_copied(postgres_url, t
         assert lease(queue, "second").job_id == second.job_id
 
 
-@pytest.mark.matrix
 def test_memory_is_bounded_by_the_batch_size(ends):
     source, target = ends
     with open_queue(source) as queue:
@@ -177,6 +173,7 @@ def test_every_table_is_copied_or_deliberately_left_out(postgres, postgres_url, 
     assert names - {"job", *tables.ROW_TABLES, *tables.SETTING_TABLES} == {"migration", *of_processes, *derived}
 
 
+@pytest.mark.quick
 def test_the_column_families_match_the_store(tmp_path):
     Queue.open(tmp_path / "queue").close()
     options = max((tmp_path / "queue").glob("OPTIONS-*")).read_text()

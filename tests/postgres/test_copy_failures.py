@@ -81,7 +81,6 @@ def run(*arguments):
     return CliRunner().invoke(telha, ["copy", *map(str, arguments)], catch_exceptions=False)
 
 
-@pytest.mark.matrix
 def test_a_killed_copy_is_unusable_until_it_is_resumed(ends):
     source, target = ends
     jobs = fill(source)
@@ -93,7 +92,6 @@ def test_a_killed_copy_is_unusable_until_it_is_resumed(ends):
     assert jobs_in(target) == jobs
 
 
-@pytest.mark.matrix
 def test_a_copy_resumes_from_every_section(stored, postgres_url, tmp_path):
     with open_queue(stored) as queue:
         add_limits(queue)
@@ -109,7 +107,6 @@ def test_a_copy_resumes_from_every_section(stored, postgres_url, tmp_path):
         assert jobs_in(target) == jobs_in(stored)
 
 
-@pytest.mark.matrix(keep=["rename-3"])
 @pytest.mark.parametrize(("function", "calls"), [("rename", 0), ("rename", 3), ("rmdir", 0)])
 def test_a_copy_resumes_while_its_files_are_being_moved(postgres_url, tmp_path, monkeypatch, function, calls):
     jobs, target = fill(postgres_url), tmp_path / "target"
@@ -133,7 +130,6 @@ def test_a_copy_resumes_while_its_files_are_being_moved(postgres_url, tmp_path, 
     assert jobs_in(target) == jobs
 
 
-@pytest.mark.matrix
 def test_a_connected_client_cannot_use_an_unfinished_copy(postgres_url, tmp_path):
     jobs = fill(tmp_path / "source")
     with open_queue(postgres_url) as queue:
@@ -146,7 +142,6 @@ def test_a_connected_client_cannot_use_an_unfinished_copy(postgres_url, tmp_path
         assert lease(queue, "work").job_id == jobs[0].job_id
 
 
-@pytest.mark.matrix
 def test_a_changed_source_needs_a_restart(ends):
     source, target = ends
     fill(source)
@@ -164,7 +159,6 @@ def test_a_changed_source_needs_a_restart(ends):
     assert jobs_in(target) == jobs_in(source)
 
 
-@pytest.mark.matrix(keep=["missing"])
 @pytest.mark.parametrize(
     "damage",
     [lambda rows: [], lambda rows: [(rows[0][0], b"other")], lambda rows: [*rows, (b"\xff", b"")]],
@@ -182,7 +176,6 @@ def test_verification_finds_a_wrong_row(stored, postgres_url, monkeypatch, damag
     assert_unusable(postgres_url)
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("phase", ["copying", "verifying"])
 def test_a_running_postgres_source_is_detected(postgres_url, tmp_path, phase):
     fill(postgres_url)
@@ -191,7 +184,6 @@ def test_a_running_postgres_source_is_detected(postgres_url, tmp_path, phase):
     assert_unusable(tmp_path / "target")
 
 
-@pytest.mark.matrix
 def test_only_one_copy_writes_to_a_target(ends):
     source, target = ends
     jobs = fill(source)
@@ -210,7 +202,6 @@ def test_an_existing_queue_is_never_overwritten(postgres_url, tmp_path):
         assert jobs_in(target) == jobs[target]
 
 
-@pytest.mark.matrix
 def test_a_damaged_source_creates_no_target(postgres, postgres_url, postgres_schema, tmp_path):
     job = fill(postgres_url)[0]
     postgres.execute(f"UPDATE {postgres_schema}.job SET record = '\\x01' WHERE id = %s", [job.job_id.bytes])
@@ -238,7 +229,6 @@ def test_bad_arguments_create_nothing(postgres, postgres_url, postgres_schema, s
     assert postgres.execute("SELECT to_regnamespace(%s)", [postgres_schema]) == [(None,)]
 
 
-@pytest.mark.matrix
 def test_a_copy_works_through_pgbouncer(stored, pgbouncer, tmp_path):
     with pgbouncer.schema() as schema:
         interrupt(stored, pgbouncer.url(schema=schema))
@@ -247,7 +237,6 @@ def test_a_copy_works_through_pgbouncer(stored, pgbouncer, tmp_path):
     assert jobs_in(tmp_path / "back") == jobs_in(stored)
 
 
-@pytest.mark.matrix
 def test_a_copy_resumes_after_the_server_stops(tmp_path):
     jobs = fill(tmp_path / "source")
     with Server() as server:

@@ -86,6 +86,7 @@ def restore(postgres, postgres_schema, cursor, target, tmp_path):
     return lambda *options: tool("pg_restore", "--exit-on-error", "-d", target.dsn, *options, tmp_path / "dump")
 
 
+@pytest.mark.quick
 def test_every_table_has_a_replica_identity(postgres, postgres_url, postgres_schema):
     migrate(postgres_url)
     query = """SELECT relname FROM pg_class c WHERE relnamespace = %s::regnamespace AND relkind = 'r'
@@ -93,7 +94,6 @@ def test_every_table_has_a_replica_identity(postgres, postgres_url, postgres_sch
     assert postgres.execute(query, [postgres_schema]) == []
 
 
-@pytest.mark.matrix(keep=["truncate"])
 @pytest.mark.parametrize("method", ["truncate", "delete", "delete-as-replica", "drop"])
 def test_emptied_queue_works_in_a_running_process(postgres, postgres_url, postgres_schema, method):
     with connect(postgres_url) as queue:
@@ -116,7 +116,6 @@ def test_emptied_queue_works_in_a_running_process(postgres, postgres_url, postgr
     assert postgres.execute(f"SELECT max(telha_version) FROM {postgres_schema}.migration") == [(2,)]
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("version", [1, 2])
 def test_emptied_earlier_schema_is_upgraded(postgres, postgres_url, postgres_schema, version):
     create_schema(postgres, postgres_schema, version)
@@ -125,7 +124,6 @@ def test_emptied_earlier_schema_is_upgraded(postgres, postgres_url, postgres_sch
         drain(queue, fill(queue))
 
 
-@pytest.mark.matrix
 def test_dropped_tables_are_reported(postgres, postgres_url, postgres_schema):
     migrate(postgres_url)
     postgres.execute(f"DROP TABLE {', '.join(tables(postgres, postgres_schema))} CASCADE")
@@ -133,7 +131,6 @@ def test_dropped_tables_are_reported(postgres, postgres_url, postgres_schema):
         connect(postgres_url)
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("method", ["plain", "parallel", "schema-then-data", "migrate-then-data", "clean"])
 def test_restored_queue_works(postgres, postgres_schema, cursor, target, restore, method):
     url = target.url(schema=postgres_schema)
@@ -151,7 +148,6 @@ def test_restored_queue_works(postgres, postgres_schema, cursor, target, restore
         drain(queue, cursor)
 
 
-@pytest.mark.matrix
 def test_data_is_restored_into_a_queue_that_once_had_limits(postgres_schema, cursor, target, restore):
     url = target.url(schema=postgres_schema)
     with connect(url) as queue:
@@ -164,14 +160,12 @@ def test_data_is_restored_into_a_queue_that_once_had_limits(postgres_schema, cur
         drain(queue, cursor)
 
 
-@pytest.mark.matrix
 def test_schema_only_restore_is_an_empty_queue(postgres_schema, target, restore):
     restore("--schema-only")
     with connect(target.url(schema=postgres_schema), create=False) as queue:
         drain(queue, fill(queue))
 
 
-@pytest.mark.matrix
 def test_unfinished_restore_is_rejected(postgres_schema, cursor, target, restore):
     url = target.url(schema=postgres_schema)
     for section in "pre-data", "data":
@@ -183,7 +177,6 @@ def test_unfinished_restore_is_rejected(postgres_schema, cursor, target, restore
         drain(queue, cursor)
 
 
-@pytest.mark.matrix
 def test_renamed_schema_is_rejected_but_a_renamed_dump_works(postgres, postgres_schema, cursor):
     text = tool("pg_dump", "-n", postgres_schema, postgres.dsn)
     with postgres.schema() as renamed, postgres.schema() as restored:
@@ -196,7 +189,6 @@ def test_renamed_schema_is_rejected_but_a_renamed_dump_works(postgres, postgres_
             drain(queue, cursor)
 
 
-@pytest.mark.matrix
 def test_database_created_from_a_template_has_its_own_queue(other_server):
     other_server.execute("CREATE DATABASE original")
     with connect(other_server.url(database="original")) as queue:
@@ -207,7 +199,6 @@ def test_database_created_from_a_template_has_its_own_queue(other_server):
             drain(queue, cursor)
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("subscriber_schema", ["migrate", "pg_dump"])
 def test_logical_subscriber_follows_and_takes_over(subscriber_schema):
     with Server({**FAST_SETTINGS, "wal_level": "logical"}) as publisher, Server() as subscriber:
@@ -230,7 +221,6 @@ def test_logical_subscriber_follows_and_takes_over(subscriber_schema):
             drain(queue, cursor)
 
 
-@pytest.mark.matrix
 def test_subscriber_that_is_upgraded_first_keeps_following():
     with Server({**FAST_SETTINGS, "wal_level": "logical"}) as publisher, Server() as subscriber:
         create_schema(publisher, "telha", 2)

@@ -128,7 +128,6 @@ def test_lone_calls_need_neither_the_general_path_nor_a_thread(producer):
     assert producer.texts() == ["a", LARGE, "b", "c"]
 
 
-@pytest.mark.matrix(keep=["*-AFTER-small"])
 @pytest.mark.parametrize("text", ["a", LARGE], ids=["small", "large"])
 @pytest.mark.parametrize("cut", Cut, ids=lambda cut: cut.name)
 def test_a_lost_connection_causes_no_loss_or_duplicate(postgres, proxy, producer, cut, text):
@@ -232,6 +231,7 @@ def test_a_loop_does_not_hold_the_only_connection_that_the_server_allows(postgre
     postgres.execute(f"DROP ROLE {role}")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("is_declined", [False, True], ids=["stored", "declined"])
 def test_a_loop_may_be_blocked_for_longer_than_the_retry_period(async_producer, monkeypatch, is_declined):
     if is_declined:
@@ -287,7 +287,6 @@ def test_ctrl_c_cancels_a_waiting_statement(postgres, postgres_url):
         signal.signal(signal.SIGUSR1, previous)
 
 
-@pytest.mark.matrix
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")
 @pytest.mark.usefixtures("default_sigint")  # an interrupt in the cleanup of `asyncio.run` leaves its handler installed
 def test_ctrl_c_at_any_point_leaves_the_short_path_usable(postgres_url, is_async):
@@ -324,7 +323,6 @@ def test_ended_sessions_are_replaced(postgres, producer):
     assert (producer.loop_sent(), producer.texts()) == (producer.is_async, ["a"])
 
 
-@pytest.mark.matrix
 def test_a_call_outlasts_a_restart(is_async):
     with Server() as server, closing(Producer(server.dsn, is_async)) as producer, ThreadPoolExecutor() as threads:
         producer.enqueue("a")
@@ -337,7 +335,6 @@ def test_a_call_outlasts_a_restart(is_async):
         assert (producer.loop_sent(), producer.texts()) == (is_async, ["a", "b"])
 
 
-@pytest.mark.matrix
 def test_a_commit_that_the_standby_lacks_is_not_acknowledged(is_async):
     with Server() as server, closing(Producer(server.dsn, is_async)) as producer, ThreadPoolExecutor() as threads:
         require_standby(server, "absent")
@@ -348,7 +345,6 @@ def test_a_commit_that_the_standby_lacks_is_not_acknowledged(is_async):
         assert (producer.loop_sent(), producer.texts()) == (is_async, ["a"])
 
 
-@pytest.mark.matrix
 def test_calls_through_a_pooler(pgbouncer, postgres_schema, is_async):
     with closing(Producer(pgbouncer.url(schema=postgres_schema), is_async)) as producer:
         for text in "a", LARGE, "b":

@@ -113,7 +113,6 @@ def test_each_first_call_notices_a_fork_from_c(postgres_url):
     run_program(PRELUDE + program, postgres_url)
 
 
-@pytest.mark.matrix
 def test_child_leaves_the_jobs_of_its_parents_worker_alone(postgres_url):
     program = """
     from telha_queue.worker.worker import _stop_all
@@ -134,7 +133,6 @@ def test_child_leaves_the_jobs_of_its_parents_worker_alone(postgres_url):
     run_program(PRELUDE + program, postgres_url)
 
 
-@pytest.mark.matrix
 def test_child_keeps_a_descriptor_that_it_has_reused(postgres_url):
     program = """
     descriptor = queue.database.run(lambda session: session.pgconn.socket)
@@ -150,7 +148,6 @@ def test_child_keeps_a_descriptor_that_it_has_reused(postgres_url):
     run_program(PRELUDE + program, postgres_url)
 
 
-@pytest.mark.matrix
 def test_asyncio_queue_works_after_a_fork(postgres_url):
     program = """
     async def open_queue():
@@ -166,7 +163,6 @@ def test_asyncio_queue_works_after_a_fork(postgres_url):
     run_program(PRELUDE + program, postgres_url)
 
 
-@pytest.mark.matrix
 def test_uwsgi_with_four_processes(postgres_url, tmp_path):
     try:
         uwsgi = find_program("uwsgi_python{}{}".format(*sys.version_info))

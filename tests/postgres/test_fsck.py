@@ -47,6 +47,7 @@ def test_repairs_rows_that_records_determine(jobs):
     assert (jobs.list(ACME), jobs.counts_by_kind()) == before
 
 
+@pytest.mark.quick
 def test_reports_lost_data_and_keeps_the_rows_of_a_corrupt_job(jobs):
     done = jobs.list(ACME)[-1]
     jobs.database.write("DELETE FROM {schema}.blob WHERE is_result")
@@ -59,7 +60,6 @@ def test_reports_lost_data_and_keeps_the_rows_of_a_corrupt_job(jobs):
         _ = done.result
 
 
-@pytest.mark.matrix
 def test_repair_lets_the_reaper_release_a_forgotten_dependent(jobs):
     jobs.database.write("DELETE FROM {schema}.link")
     jobs.complete(jobs.list(ACME)[1])

@@ -17,8 +17,6 @@ from telha_queue.errors import ServerUnreachable, StorageError, StorageFull
 from tests.postgres.servers import FAST_SETTINGS, TIMEOUT_SECS, Server
 from tests.torture.crash.mounts import can_mount, tmpfs
 
-pytestmark = pytest.mark.matrix
-
 SCOPE = Scope.named("acme")
 BATCH_JOBS = 5
 FREE_BYTES = 2**20

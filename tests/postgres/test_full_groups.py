@@ -45,7 +45,6 @@ def fill_groups(queue, cause):
 
 
 @pytest.mark.parametrize("cause", ["running", "rate", "reserved slot", "holder"])
-@pytest.mark.matrix(keep=["running"])
 def test_full_groups_are_closed_a_set_at_a_time(postgres_url, cause):
     with open_queue(postgres_url) as queue:
         fill_groups(queue, cause)
@@ -108,6 +107,7 @@ def test_a_large_call_ends_when_half_of_the_ttl_has_passed(postgres_url, monkeyp
             assert len(lease(queue, 1000, lease_ttl_secs=1000)) == jobs
 
 
+@pytest.mark.quick
 def test_a_call_that_holds_jobs_does_not_wait_long_for_the_scheduler(postgres, postgres_url):
     with connect(postgres_url) as queue, ThreadPoolExecutor(1) as pool, postgres.connect(autocommit=False) as holder:
         queue.set_limit("wide", running=1000)

@@ -3,6 +3,8 @@
 import re
 from collections import Counter
 
+import pytest
+
 from telha_queue.engines.postgres import migration_script
 from telha_queue.engines.postgres.address import parse_url
 from telha_queue.postgres import latest_version, migrate
@@ -14,6 +16,7 @@ SIGNATURES = """
     FROM pg_proc WHERE pronamespace = %s::regnamespace"""
 
 
+@pytest.mark.quick
 def test_each_function_is_defined_once():
     statements = FUNCTION_STATEMENT.findall(migration_script.functions())
     assert {command for command, _ in statements} == {"CREATE OR REPLACE"}
@@ -35,7 +38,7 @@ def test_released_functions_keep_their_signatures(postgres, postgres_url, postgr
 
 
 def test_new_schema_matches_the_recording_of_its_version(postgres, postgres_schema):
-    """An edited function reaches existing schemas only with a new migration. See CONTRIBUTING.md."""
+    """An edited function reaches existing schemas only with a new migration. See changing-formats.md."""
     create_schema(postgres, postgres_schema, latest_version())
     assert_fully_upgraded(postgres, postgres_schema)
 

@@ -63,14 +63,6 @@ def test_offer_ends_only_the_waits_that_may_match(postgres_url):
         wait_until(lambda: ends(None, (("video", True),)))
 
 
-def test_offer_keeps_the_word_that_earlier_releases_wake_on(postgres, postgres_url):
-    with connect(postgres_url) as producer, postgres.connect() as older:
-        older.execute(f"LISTEN {producer._engine.database.notifications._channel}")
-        job = producer.enqueue(SCOPE, "mail")
-        [received] = older.notifies(timeout=TIMEOUT_SECS, stop_after=1)
-    assert {"ready", Offer.of(job).word(OFFER)} < set(received.payload.split())
-
-
 def test_job_is_leased_although_the_chosen_process_is_dead(postgres_url):
     with connect(postgres_url) as queue, connect(postgres_url) as producer, ThreadPoolExecutor() as threads:
         topics = listening(queue)
@@ -144,6 +136,7 @@ def test_reaper_leaves_retention_to_the_process_that_is_purging(postgres, postgr
         assert queue.reap_expired().purged == 300
 
 
+@pytest.mark.quick
 def test_offer_does_not_hide_a_concurrent_event():
     topic = notifications.Topic()
 

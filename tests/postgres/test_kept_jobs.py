@@ -184,7 +184,8 @@ def test_children_are_purged_once_their_outcomes_are_stored(queue, clock, fails)
     clock.advance(101)
     assert queue.reap_expired().purged == 0
     run.run(tasks=[])
-    assert (queue.reap_expired().purged, queue.counts(ACME, "echo")[JobState.DEAD]) == (2, 3)
+    # A failure is stored only when the gather ends, because the child can be retried until then.
+    assert (queue.reap_expired().purged, queue.counts(ACME, "echo")[JobState.DEAD]) == ((0, 5) if fails else (2, 3))
 
 
 @pytest.mark.parametrize("keep", [dead_children, awaited_jobs])
@@ -200,6 +201,7 @@ def test_only_the_jobs_of_a_purged_owner_are_read(queue, rival, clock, keep):
     assert (retention_cost(queue)[1] < 5000, queue.counts(ACME)[JobState.DEAD]) == (True, dead - 2)
 
 
+@pytest.mark.quick
 @pytest.mark.usefixtures("remembers_few")
 def test_groups_are_checked_in_turns(queue, clock, monkeypatch):
     monkeypatch.setattr(kept_jobs, "WATCHED_GROUPS", 2)

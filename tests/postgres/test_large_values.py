@@ -33,6 +33,7 @@ def test_lz4_is_used_if_the_server_has_it(postgres, postgres_schema, postgres_ur
         assert queue.database.run(migration_steps.pending) == []
 
 
+@pytest.mark.quick
 def test_chosen_method_is_kept(postgres, postgres_schema, postgres_url):
     create_schema(postgres, postgres_schema, 3)
     postgres.execute(f"ALTER TABLE {postgres_schema}.blob ALTER value SET COMPRESSION pglz")

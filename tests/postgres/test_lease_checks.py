@@ -58,6 +58,7 @@ def test_cached_claim_is_held_after_the_heartbeat_of_another_process(holder, oth
     assert check(holder, [lease]) == (["held"], 0)
 
 
+@pytest.mark.quick
 def test_later_claim_of_the_same_worker_is_another_lease(holder, other):
     [first] = large_leases(holder, 1)
     future = Lease(ACME, first.job_id, "w", first.lease_generation + 1)

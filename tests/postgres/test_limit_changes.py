@@ -1,17 +1,13 @@
 """A change of a limit opens every lane that it may affect, and reads nothing of the other kinds."""
 
 from functools import partial
-from unittest.mock import Mock
 
 import pytest
 
-from telha_queue import Exact, JobSpec, Scope
-from telha_queue.engines.postgres import migration
-from telha_queue.errors import PermissionDenied
-from telha_queue.postgres import migrate
+from telha_queue import Exact, JobSpec, JobState, Scope
 from tests.postgres.engines import ids_of
 from tests.postgres.schemas import create_schema
-from tests.postgres.test_limit_costs import ENTRIES, rows_in
+from tests.postgres.test_limit_costs import ENTRIES, rows_in, run_before_the_upgrade
 from tests.postgres.test_limits import ACME, add, lease, open_queue
 from tests.postgres.test_plans import drop_dead_entries, rows_read
 
@@ -93,18 +89,17 @@ def test_a_change_deletes_only_its_own_lease_lists(queue):
     assert database.read("SELECT name FROM {schema}.lease_list") == [(b"mail",)]
 
 
-@pytest.mark.matrix
-def test_the_first_change_after_the_upgrade_opens_every_lane(postgres, postgres_url, postgres_schema, monkeypatch):
+def test_the_first_change_after_the_upgrade_opens_every_lane(postgres, postgres_url, postgres_schema):
     create_schema(postgres, postgres_schema, 4)
-    with monkeypatch.context() as patch:
-        patch.setattr(migration, "upgrade", Mock(side_effect=PermissionDenied("not the owner")))
-        queue = open_queue(postgres_url)
-    with queue:
-        queue.set_limit("keeps the lanes", running=100)
-        queue.set_limit("one", by="group", running=1)
-        _, waiting = add(queue, "aa")
-        assert len(lease(queue)) == 1
-        assert queue._engine.database.read("SELECT {schema}.schema_version()") == [(4,)]
-        migrate(postgres_url)
+    calls = """
+    queue.set_limit("keeps the lanes", running=100)
+    queue.set_limit("one", by="group", running=1)
+    add(queue, "aa")
+    assert len(lease(queue)) == 1
+    assert queue._engine.database.read("SELECT {schema}.schema_version()") == [(4,)]
+    """
+    run_before_the_upgrade(postgres_url, calls)
+    with open_queue(postgres_url) as queue:
+        [waiting] = queue.list(state=JobState.PENDING)
         queue.remove_limit("one")
         assert ids_of(lease(queue)) == ids_of([waiting])

@@ -1,14 +1,16 @@
 """A limit costs only the jobs that it covers, and stays cheap and exact while an old snapshot keeps dead rows."""
 
 import random
+import subprocess
+import sys
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
 from telha_queue import Exact, JobSpec, JobState, QueueConfig, Scope, connect
-from telha_queue.engines.postgres import migration, migration_script, scan_bounds
-from telha_queue.errors import TooBusy
+from telha_queue.engines.postgres import scan_bounds
 from telha_queue.testing import ManualClock
+from tests.compat.released_code import build_release
 from tests.postgres.activity import wait_until_blocked
 from tests.postgres.engines import ids_of
 from tests.postgres.schemas import create_schema
@@ -36,19 +38,18 @@ def old_snapshot(postgres, queue):
         yield
 
 
-@pytest.fixture
-def schema_3(postgres, postgres_schema, monkeypatch):
-    """Keep the queue at schema 3, and return a function that upgrades it."""
+def run_before_the_upgrade(url, calls, **config):
+    """Run statements that use `queue` in the previous release, which can work on a schema that it cannot upgrade."""
+    program = f"""
+from unittest.mock import Mock
+from telha_queue.engines.postgres import migration
+from telha_queue.errors import PermissionDenied
+from tests.postgres.test_limits import ACME, JobSpec, add, lease, open_queue
 
-    def refuse(*_):
-        raise TooBusy("locked")
-
-    def upgrade(queue):
-        postgres.execute(queue._engine.database.sql(migration_script.transaction(3, includes_steps=False)))
-
-    create_schema(postgres, postgres_schema, 3)
-    monkeypatch.setattr(migration, "upgrade", refuse)
-    return upgrade
+migration.upgrade = Mock(side_effect=PermissionDenied("not the owner"))
+with open_queue({url!r}, **{config!r}) as queue:
+{calls}"""
+    subprocess.run([sys.executable, "-c", program], cwd=build_release(), check=True)
 
 
 def rows_in(queue, table):
@@ -126,7 +127,6 @@ def test_a_lease_does_not_read_what_earlier_ones_left(postgres_url, old_snapshot
     ],
     ids=str,
 )
-@pytest.mark.matrix
 def test_continuous_enqueues_do_not_raise_the_cost_of_a_lease(postgres_url, old_snapshot, monkeypatch, config, rule):
     monkeypatch.setattr(scan_bounds, "MIN_BUFFERS", 0)
     clock, choose = ManualClock(), random.Random(1).choice
@@ -224,6 +224,7 @@ def test_an_ordered_key_that_is_freed_during_a_lease_keeps_its_order(postgres, q
     assert ids_of(leased.result() + lease(queue)) == ids_of([*between, second])
 
 
+@pytest.mark.quick
 def test_leases_from_the_front_leave_few_lanes(queue):
     queue.set_limit("one", by="group", running=1)
     add(queue, map(str, range(65)))
@@ -261,37 +262,25 @@ def test_a_listed_key_stays_exact(queue, old_snapshot, by):
     assert not lease(queue)
 
 
-@pytest.mark.matrix
-def test_the_lanes_of_schema_3_are_adopted_with_every_priority(postgres_url, schema_3):
+def test_the_lanes_of_schema_3_are_adopted_with_every_priority(postgres, postgres_url, postgres_schema):
+    create_schema(postgres, postgres_schema, 3)
+    calls = """
+    queue.set_limit("one", by="group", running=1)
+    queue.enqueue_many(ACME, [JobSpec("mail", group="a", priority=n) for n in (1, 2, 4)], atomic=True)
+    lease(queue, 10, None)
+    queue.enqueue_many(ACME, [JobSpec("mail", group="b", priority=n) for n in (3, 5)], atomic=True)
+    """
+    run_before_the_upgrade(postgres_url, calls, fairness="fair")
     with open_queue(postgres_url, fairness="fair") as queue:
-        queue.set_limit("one", by="group", running=1)
-        closed = queue.enqueue_many(ACME, [JobSpec("mail", group="a", priority=n) for n in (1, 2, 4)], atomic=True)
-        leased = lease(queue, 10, None)
-        pending = queue.enqueue_many(ACME, [JobSpec("mail", group="b", priority=n) for n in (3, 5)], atomic=True)
-        schema_3(queue)
+        by_priority = {job.priority: job for job in queue.list()}
+        leased = [by_priority[1]]
         assert not queue.fsck().found
         assert queue.oldest_ready(ACME) is not None
-        for expected in zip(closed[1:], pending, strict=True):
+        for expected in ([by_priority[2], by_priority[3]], [by_priority[4], by_priority[5]]):
             queue.complete_many(leased)
             leased = lease(queue, 10, None)
             assert ids_of(leased) == ids_of(expected)
             assert not queue.fsck().found
-
-
-@pytest.mark.matrix
-def test_a_lease_that_spans_the_upgrade_is_counted(postgres, postgres_url, schema_3):
-    with open_queue(postgres_url) as queue, postgres.connect() as reader:
-        sql = queue._engine.database.sql
-        reader.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1")
-        add(queue, "a" * 210)
-        queue.complete_many(lease(queue, 200))
-        queue.set_limit("three", running=3, rate=(100, 60))
-        with ThreadPoolExecutor(1) as pool, postgres.connect(autocommit=False) as connection:
-            connection.execute(sql("LOCK TABLE {schema}.limit_start IN SHARE MODE"))
-            leased = pool.submit(lease, queue)
-            wait_until_blocked(postgres)
-            schema_3(queue)
-        assert len(leased.result() + lease(queue)) == 3
 
 
 def test_a_full_group_does_not_rewrite_every_priority(queue):

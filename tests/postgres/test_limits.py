@@ -52,6 +52,7 @@ def race(postgres, queue, first, second):
         return queue._engine.database.transaction(work).result()
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("rule", [{"running": 1}, {"rate": (1, 60)}])
 def test_a_lease_counts_a_concurrent_one(postgres, queue, rule):
     queue.set_limit("one", by="group", **rule)
@@ -123,7 +124,6 @@ def test_processes_share_the_turn(postgres_url):
         assert "".join(lease(each, 1, None)[0].group for each in [one, two] * 3) == "llhllh"
 
 
-@pytest.mark.matrix
 def test_starts_may_arrive_out_of_time_order(postgres_url, queue):
     queue.set_limit("rate", rate=(3, 10))
     jobs = add(queue, "abcde")
@@ -134,7 +134,6 @@ def test_starts_may_arrive_out_of_time_order(postgres_url, queue):
         assert [reason.until for reason in later.why_waiting(jobs[-1])] == [NOW + 12_000_000]
 
 
-@pytest.mark.matrix
 def test_a_large_batch_continues_within_its_byte_limit(queue):
     queue.set_limit("many", running=300)
     jobs = add(queue, "a" * 310)
@@ -143,7 +142,6 @@ def test_a_large_batch_continues_within_its_byte_limit(queue):
     assert [job.job_id for batch in batches for job in batch] == [job.job_id for job in jobs[:300]]
 
 
-@pytest.mark.matrix
 def test_a_lease_continues_through_any_number_of_empty_lanes(queue):
     queue.set_limit("one", by="group", running=1)
     queue._engine.database.write(
@@ -156,7 +154,6 @@ def test_a_lease_continues_through_any_number_of_empty_lanes(queue):
 
 
 @pytest.mark.parametrize("statistics", ["none", "empty", "current"])
-@pytest.mark.matrix
 def test_saturated_keys_are_not_read(queue, statistics):
     database = queue._engine.database
     names = "job", "lane_v2", "lane_update_v2", "scope_head_v2", "limit_start"

@@ -15,7 +15,7 @@ from telha_queue.engines.postgres import row_locks
 from telha_queue.server import Server, ServerSettings
 from telha_queue.server.grpc.lease_stream import LeaseSupplier
 from telha_queue.worker import Released, Throttled, Worker, task
-from telha_queue.workflows import children, retention
+from telha_queue.workflows import Step, children, retention
 from tests.polling import wait_until
 
 ACME = Scope.named("acme")
@@ -208,7 +208,7 @@ def test_celery_ends_other_deliveries(queue, locking, is_worker):
 
 
 def test_other_children_are_cancelled(queue, locking):
-    parent, step = uuid4(), SimpleNamespace(number=1, generation=1, enqueued=2, until=0)
+    parent, step = uuid4(), Step(1, "gather", "all", 1, generation=1, enqueued=2, until=0)
     locked, other = (queue.enqueue(ACME, "a", idempotency_key=children.child_key(parent, step, n)) for n in range(2))
     cancelling = threading.Thread(target=children.cancel_children, args=[queue, ACME, parent, step])
     with locking(locked):
@@ -231,6 +231,7 @@ def test_lease_stream_releases_other_jobs(direct, locking):
     assert state(direct, locked) is JobState.PENDING
 
 
+@pytest.mark.quick
 def test_lease_stream_leaves_a_locked_job_when_the_server_stops(direct, locking):
     direct.enqueue(ACME, "a")
     locked = direct.lease_next(ACME, worker_id="w")

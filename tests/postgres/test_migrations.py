@@ -55,7 +55,6 @@ def wait_for_blocked_step(server):
     server.wait_until(lambda: server.execute(waiting))
 
 
-@pytest.mark.matrix(keep=["postgres-1"])
 @pytest.mark.parametrize("version", [1, 2, 3, 0])
 @pytest.mark.parametrize("endpoint", ["postgres", "pgbouncer"])
 def test_concurrent_connections_create_or_upgrade_the_queue(request, postgres, postgres_schema, endpoint, version):
@@ -71,7 +70,6 @@ def test_concurrent_connections_create_or_upgrade_the_queue(request, postgres, p
         assert {job.job_id for job in queue.list()} == ids
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("version", [1, 2, 3])
 def test_connect_works_behind_a_long_transaction(postgres, postgres_url, postgres_schema, version, monkeypatch):
     monkeypatch.setattr(migration_steps, "CONNECT_WAIT_SECS", 0)
@@ -85,7 +83,6 @@ def test_connect_works_behind_a_long_transaction(postgres, postgres_url, postgre
     assert_fully_upgraded(postgres, postgres_schema)
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(("version", "table"), [(1, "job"), (2, "change"), (3, "blob")])
 def test_upgrade_yields_to_a_reader_that_then_writes(postgres, postgres_url, postgres_schema, version, table):
     create_schema(postgres, postgres_schema, version)
@@ -115,16 +112,15 @@ def test_long_reader_only_postpones_compression(postgres, postgres_url, postgres
 
 
 @pytest.mark.parametrize("condition", ["disk_full", "raise_exception"])
-def test_connect_survives_a_failed_upgrade(postgres_url, add_migration, condition, caplog):
+def test_connect_stops_after_a_failed_upgrade(postgres_url, add_migration, condition):
     migrate(postgres_url)
     add_migration(f"DO $$ BEGIN RAISE {condition}; END $$;")
-    run_job(postgres_url)
-    assert "could not be upgraded" in caplog.text
+    with pytest.raises(errors.ConfigError, match=r"could not be upgraded to \d+; run telha migrate"):
+        connect(postgres_url)
     with pytest.raises(errors.StorageError):
         migrate(postgres_url)
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("ends_build", [False, True])
 def test_upgrade_continues_after_a_kill(postgres, postgres_url, postgres_schema, ends_build):
     create_schema(postgres, postgres_schema, 1)
@@ -144,7 +140,6 @@ def test_upgrade_continues_after_a_kill(postgres, postgres_url, postgres_schema,
     assert_fully_upgraded(postgres, postgres_schema)
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("version", [1, 2, 3])
 def test_printed_sql_upgrades_the_queue(postgres, postgres_url, postgres_schema, version):
     create_schema(postgres, postgres_schema, version)
@@ -154,32 +149,24 @@ def test_printed_sql_upgrades_the_queue(postgres, postgres_url, postgres_schema,
     assert_fully_upgraded(postgres, postgres_schema)
 
 
-@pytest.mark.matrix
-@pytest.mark.parametrize("version", [1, 2, 3])
-def test_role_that_cannot_upgrade(postgres, postgres_url, postgres_schema, role, version, caplog):
+@pytest.mark.parametrize("version", [1, 2, 3, 4])
+def test_role_that_cannot_upgrade(postgres, postgres_url, postgres_schema, role, version):
     create_schema(postgres, postgres_schema, version)
     postgres.execute(f"""
         GRANT USAGE ON SCHEMA {postgres_schema} TO {role["user"]};
         GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA {postgres_schema} TO {role["user"]};
         GRANT SELECT ON ALL SEQUENCES IN SCHEMA {postgres_schema} TO {role["user"]}""")
     url, remedy = postgres.url(schema=postgres_schema, **role), "run telha migrate as the schema's owner"
-    if version == 1:
-        with pytest.raises(errors.ConfigError, match=remedy):
-            connect(url)
-    else:
-        run_job(url)
-        assert remedy in caplog.text
+    with pytest.raises(errors.ConfigError, match=remedy):
+        connect(url)
     migrate(postgres_url)
-    caplog.clear()
     run_job(url)
-    assert remedy not in caplog.text
     denied = """SELECT relname FROM pg_class WHERE relnamespace = %s::regnamespace AND relkind = 'r'
         AND NOT (has_table_privilege(%s, oid, 'DELETE') AND NOT has_table_privilege(%s, oid, 'TRUNCATE'))"""
     assert postgres.execute(denied, [postgres_schema, role["user"], role["user"]]) == []
     assert dump(postgres, postgres_schema, "--role", role["user"])
 
 
-@pytest.mark.matrix
 def test_upgrade_by_a_superuser_keeps_the_owner(postgres, postgres_url, postgres_schema, role, add_migration):
     postgres.execute(f"CREATE SCHEMA {postgres_schema} AUTHORIZATION {role['user']}")
     url = postgres.url(schema=postgres_schema, **role)
@@ -191,7 +178,6 @@ def test_upgrade_by_a_superuser_keeps_the_owner(postgres, postgres_url, postgres
     assert migrate(url) == [name]
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("owns_schema", [True, False])
 def test_owner_upgrades_functions_that_a_superuser_added(postgres, postgres_schema, role, owns_schema):
     create_schema(postgres, postgres_schema, 2)
@@ -236,6 +222,7 @@ def test_migrate_applies_pending_migrations(postgres, postgres_url, postgres_sch
         assert queue.list() == [job]
 
 
+@pytest.mark.quick
 def test_later_migration_delivers_an_edited_function(postgres, postgres_url, add_migration, monkeypatch, tmp_path):
     migrate(postgres_url)
     monkeypatch.setattr(migration_script, "FUNCTIONS", shutil.copytree(migration_script.FUNCTIONS, tmp_path / "edited"))

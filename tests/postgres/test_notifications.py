@@ -2,13 +2,17 @@
 
 import threading
 import time
+from contextlib import ExitStack, closing
 
 import pytest
 
 from telha_queue import Scope, connect
-from telha_queue.engines.postgres import notifications, waits
+from telha_queue.engines.postgres import notifications, pooler_probe, waits
+from telha_queue.engines.postgres.session import OwnedSession
 from tests.conftest import TIMEOUT_SECS
+from tests.polling import wait_until
 from tests.postgres.activity import disconnect
+from tests.postgres.servers import PgBouncer
 
 SCOPE = Scope.named("shop")
 TIMEOUT_US = TIMEOUT_SECS * 1_000_000
@@ -33,6 +37,7 @@ def enqueue_and_close(url):
         producer.enqueue(SCOPE, "k")
 
 
+@pytest.mark.quick
 def test_writes_wake_another_queue_and_closing_leaves_no_thread(postgres, postgres_url):
     threads = set(threading.enumerate())
     with connect(postgres_url) as queue, connect(postgres_url) as other:
@@ -55,12 +60,44 @@ def test_application_commit_is_found_by_polling_or_notification(postgres, postgr
         assert_woken(queue, connection.commit)
 
 
-@pytest.mark.matrix
 def test_listener_can_bypass_a_pooler(postgres, pgbouncer, postgres_schema):
     url = pgbouncer.url(schema=postgres_schema, listen_host=postgres.directory)
     with connect(url) as queue:
         assert_woken(queue)
         assert_woken(queue, lambda: enqueue_and_close(url))
+
+
+def test_listener_works_through_a_session_pooler(postgres, postgres_schema):
+    with PgBouncer(postgres, pool_size=8, mode="session") as pooler:
+        url = pooler.url(schema=postgres_schema)
+        with connect(url) as queue:
+            assert_woken(queue)
+            assert_woken(queue, lambda: enqueue_and_close(url))
+
+
+@pytest.mark.parametrize(("pool_size", "rotates"), [(1, False), (2, True), (4, False), (4, True)])
+def test_transaction_pooler_is_left_without_a_listener(postgres, postgres_schema, pool_size, rotates):
+    with PgBouncer(postgres, pool_size, rotates=rotates) as pooler, ExitStack() as stack:
+        queue = stack.enter_context(connect(pooler.url(schema=postgres_schema)))
+        receiver = queue._engine.database.notifications
+        receiver.listen()
+        wait_until(lambda: not receiver.can_listen)
+        for _ in range(pool_size):  # each open transaction holds another server session
+            connection = stack.enter_context(pooler.connect(autocommit=False))
+            assert connection.execute("SELECT pg_listening_channels()").fetchall() == []
+
+
+@pytest.mark.parametrize("is_delivered", [True, False])
+def test_probe_trusts_a_connection_only_once_a_notification_arrives(postgres_url, monkeypatch, is_delivered):
+    def execute_elsewhere(sql):
+        return receiver._execute(sql) if is_delivered or not sql.startswith("NOTIFY") else []
+
+    monkeypatch.setattr(pooler_probe, "_DELIVERY_SECS", TIMEOUT_SECS if is_delivered else 0.01)
+    with connect(postgres_url) as queue:
+        receiver = queue._engine.database.notifications
+        with closing(OwnedSession(receiver._address)) as session:
+            assert pooler_probe.can_listen(session, execute_elsewhere) == is_delivered
+            assert session.execute("SELECT pg_listening_channels()") == []
 
 
 def test_hints_and_requests_hide_no_sender_and_malformed_ones_are_ignored(postgres_url):
@@ -73,6 +110,7 @@ def test_hints_and_requests_hide_no_sender_and_malformed_ones_are_ignored(postgr
         assert (receiver.hints.wait(0, 0), receiver.hints.is_requested(key)) == ((1, [key]), False)
 
 
+@pytest.mark.quick
 def test_only_a_small_fleet_that_awaits_results_notifies_faster():
     pace, usual_secs = notifications.Pace(), notifications._NOTIFY_INTERVAL_SECS
     pace.note_received(["ready", "web"], 0)

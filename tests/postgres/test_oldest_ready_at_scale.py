@@ -8,8 +8,6 @@ from tests.postgres.engines import NOW
 from tests.postgres.test_budgets import ALL_ROWS
 from tests.postgres.test_plans import ACME, drop_dead_entries, rows_read
 
-pytestmark = pytest.mark.matrix
-
 KEYS = 300
 
 

@@ -84,7 +84,6 @@ def test_reading_by_keys_does_not_keep_the_plan_for_a_small_table(postgres_url):
 
 
 @pytest.mark.parametrize("analyzes", [False, True])
-@pytest.mark.matrix
 def test_newest_first_reads_only_its_page(postgres_url, analyzes):
     with open_engine(postgres_url) as engine:
         for at, scope in enumerate((SCOPE, OTHER_SCOPE), NOW):
@@ -100,7 +99,6 @@ def test_newest_first_reads_only_its_page(postgres_url, analyzes):
         assert rows_read(engine, list_pages) < 100
 
 
-@pytest.mark.matrix
 def test_a_paused_backlog_is_not_read(postgres_url):
     with open_engine(postgres_url) as engine:
         enqueue(engine, 2000, scope=OTHER_SCOPE)
@@ -118,7 +116,6 @@ def fill_groups(queue, groups, jobs_per_group):
 
 
 @pytest.mark.parametrize("rule", [{"running": 1, "ordered": True}, {"rate": (1, 60)}])
-@pytest.mark.matrix
 def test_counting_ready_jobs_does_not_seek_to_each_short_lane(postgres_url, rule):
     with connect(postgres_url) as queue:
         queue.set_limit("one", by="group", **rule)
@@ -129,7 +126,6 @@ def test_counting_ready_jobs_does_not_seek_to_each_short_lane(postgres_url, rule
         assert counts == [300]
 
 
-@pytest.mark.matrix
 def test_counting_ready_jobs_does_not_read_long_lanes(postgres_url):
     with connect(postgres_url) as queue:
         queue.set_limit("two", by="group", running=2)
@@ -139,7 +135,6 @@ def test_counting_ready_jobs_does_not_read_long_lanes(postgres_url):
         assert counts == [6]
 
 
-@pytest.mark.matrix
 def test_the_lease_after_a_bulk_action_does_not_visit_each_lane(postgres_url):
     with connect(postgres_url) as queue:
         queue.set_limit("one", by="group", running=1)
@@ -152,6 +147,7 @@ def test_the_lease_after_a_bulk_action_does_not_visit_each_lane(postgres_url):
         assert not queue.fsck().found
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("scope", [None, SCOPE], ids=["all scopes", "one scope"])
 def test_listing_a_state_does_not_read_the_dead_entries_of_later_ones(postgres_url, scope):
     with open_engine(postgres_url) as engine:

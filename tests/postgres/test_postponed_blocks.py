@@ -129,16 +129,26 @@ def test_job_that_has_expired_meanwhile_dies_alone(app, charge, unique):
     assert [job.dead_reason for job in app.queue.list(kinds="offer", state=JobState.DEAD)] == ["expired"]
 
 
-@pytest.mark.parametrize("cause", ["conflict", "malformed"])
-def test_rejected_block_is_logged_and_removed(app, charge, caplog, cause):
-    handle = charge(MAIL, JobSpec("audit", idempotency_key="taken"))
+@pytest.mark.parametrize("key", [{"idempotency_key": "taken"}, {"unique": Unique("taken")}], ids=str)
+def test_key_conflict_leaves_the_block_to_an_operator(app, charge, caplog, key):
+    handle = charge(MAIL, JobSpec("audit", depends_on=[MAIL], **key))
+    postpone(app)
+    holder = app.queue.enqueue(app.scope, "other", **key)
+    run_due(app.queue, app.tasks)
+    app.queue.reap_expired()
+    dead = app.queue.list(kinds=["mail", "audit"], state=JobState.DEAD)
+    expired = sorted(job.kind for job in dead if job.dead_reason == "expired")
+    assert (rows(app.queue), expired) == ([0, 0], ["audit", "mail"])
+    assert f"job {handle.job_id}: a key of its postponed jobs has been taken" in caplog.text
+    assert app.queue.get(app.scope, holder.job_id).state is JobState.PENDING
+
+
+def test_malformed_block_is_logged_and_removed(app, charge, caplog):
+    handle = charge(MAIL, JobSpec("audit"))
     postpone(app)
     [(key, _)] = app.queue.data(PAYLOADS_FAMILY).scan()
     with app.queue.transaction() as tx:
-        if cause == "conflict":
-            tx.enqueue(app.scope, "other", idempotency_key="taken")
-        else:
-            tx.put(PAYLOADS_FAMILY, key, b"[1]")
+        tx.put(PAYLOADS_FAMILY, key, b"[1]")
     run_due(app.queue, app.tasks)
     assert (rows(app.queue), app.queue.counts(kinds="mail")[JobState.PENDING]) == ([0, 0], 0)
     assert f"job {handle.job_id}: discarding the 2 postponed jobs" in caplog.text

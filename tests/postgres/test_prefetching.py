@@ -1,14 +1,8 @@
 """Prefetching beside other claims and older schemas. tests/engine/test_prefetch.py covers its rules."""
 
-from unittest.mock import patch
-
 import pytest
 
 from telha_queue import JobSpec, JobState, Scope, connect
-from telha_queue.engines.postgres import migration
-from telha_queue.errors import PermissionDenied
-from telha_queue.postgres import migrate
-from tests.postgres.schemas import create_schema
 
 SCOPE, PLAIN = Scope.named("shop"), JobSpec("mail", b"1")
 
@@ -41,6 +35,7 @@ def test_locked_jobs_are_skipped_and_use_no_room(postgres, queue):
         assert refill(queue) == ids[:2] + ids[7:9]
 
 
+@pytest.mark.quick
 def test_jobs_that_are_left_are_not_locked(queue):
     ids = enqueue(queue, [PLAIN, PLAIN, PLAIN._replace(max_attempts=1), PLAIN])
     assert refill(queue) == ids[:2]
@@ -63,15 +58,3 @@ def test_write_that_lost_a_race_leaves_no_leases_behind(queue, postgres_url):
         other.cancel(SCOPE, lease.job_id)
     assert refill(queue, lease) == ids[:4]
     assert queue.counts()[JobState.LEASED] == 4
-
-
-def test_schema_3_prefetches_nothing_until_it_is_upgraded(postgres, postgres_schema, postgres_url):
-    create_schema(postgres, postgres_schema, 3)
-    with patch.object(migration, "upgrade", side_effect=PermissionDenied("not the owner")):
-        queue = connect(postgres_url)
-    with queue:
-        ids = [queue.enqueue(SCOPE, "mail").job_id for _ in range(5)]
-        assert refill(queue) == ids[:1]
-        migrate(postgres_url)
-        queue.reap_expired()
-        assert refill(queue) == ids[1:]

@@ -119,7 +119,6 @@ def fail_write():
 
 
 @pytest.mark.parametrize("loser", [name for name in CALLS if name != "lease"])
-@pytest.mark.matrix(keep=["take_key"])
 def test_overtaken_call_behaves_as_if_it_ran_second(queue, engine, rival, loser):
     reference = Queue(MemoryEngine())
 
@@ -144,7 +143,6 @@ def test_cached_lease_sees_a_dependent_added_elsewhere(queue, rival):
     assert rival.lease_next(ACME, worker_id="w").job_id == child.job_id
 
 
-@pytest.mark.matrix
 def test_constant_heartbeats_cannot_starve_a_call(queue, engine, rival):
     rival.enqueue(ACME, "old", unique=Unique("key"))
     lease = rival.lease_next(ACME, worker_id="w")
@@ -165,7 +163,6 @@ def test_locked_attempt_is_applied_once_if_its_commit_reply_is_lost(queue, engin
 
 
 @pytest.mark.parametrize("action", ["reap", "retry", "purge"])
-@pytest.mark.matrix
 def test_interrupted_release_is_finished_by_another_engine(queue, engine, rival, monkeypatch, action):
     monkeypatch.setattr(operations, "PAGE_JOBS", 2)
     parent = queue.enqueue(ACME, "parent")
@@ -202,7 +199,6 @@ def test_two_reapers_count_each_job_once(queue, engine, rival, clock, monkeypatc
     assert [job.attempts for job in queue.list(ACME)] == [1] * 9
 
 
-@pytest.mark.matrix
 def test_reaper_passes_over_rows_locked_by_an_application(queue, rival, clock, postgres):
     locked, _ = rival.enqueue_many(ACME, [JobSpec("job", expires_secs=1)] * 2)
     with postgres.connect(autocommit=False) as connection:
@@ -213,6 +209,7 @@ def test_reaper_passes_over_rows_locked_by_an_application(queue, rival, clock, p
     assert queue.lease_next(ACME, worker_id="w").kind == "child"
 
 
+@pytest.mark.quick
 def test_awaited_jobs_do_not_hold_up_retention(queue, clock, monkeypatch):
     monkeypatch.setattr(reaping, "SCAN_JOBS", 2)
     jobs = queue.enqueue_many(ACME, [JobSpec("job")] * 4)
@@ -225,7 +222,6 @@ def test_awaited_jobs_do_not_hold_up_retention(queue, clock, monkeypatch):
     assert [job.job_id for job in queue.list(ACME, archived=True)] == [job.job_id for job in jobs[:3]]
 
 
-@pytest.mark.matrix
 def test_threads_contend_for_keys_and_a_join(queue, rival):
     parents = queue.enqueue_many(ACME, [JobSpec("parent")] * 40)
     join = queue.enqueue(ACME, "join", depends_on=parents)

@@ -31,7 +31,6 @@ def test_feed_delivers_a_change_that_commits_after_a_later_one(jobs, postgres):
     assert [(change.seq, change.kind) for change in changes] == [(1, "fast"), (2, "slow")]
 
 
-@pytest.mark.matrix
 def test_feed_is_not_enabled_while_an_unrecorded_write_is_open(jobs, postgres):
     with postgres.connect(autocommit=False) as connection:
         jobs.using(connection).enqueue(ACME, "slow")
@@ -39,6 +38,7 @@ def test_feed_is_not_enabled_while_an_unrecorded_write_is_open(jobs, postgres):
             jobs.keep_changes()
 
 
+@pytest.mark.quick
 def test_reaper_trims_a_feed_without_readers(jobs, monkeypatch):
     monkeypatch.setattr(change_feed, "_BATCH_CHANGES", 100)
     jobs.keep_changes(1000)
@@ -48,7 +48,6 @@ def test_reaper_trims_a_feed_without_readers(jobs, monkeypatch):
     assert jobs.database.read("SELECT count(*), min(seq) FROM {schema}.change") == [(1000, 301)]
 
 
-@pytest.mark.matrix
 def test_reads_do_not_scan_the_backlog(jobs):
     database = jobs.database
     jobs.enqueue_many(OTHER, [JobSpec("a")] * 1000)

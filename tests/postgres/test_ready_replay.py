@@ -58,7 +58,6 @@ def observe(queue, clock, seed):
 
 
 @pytest.mark.parametrize("seed", range(20))
-@pytest.mark.matrix
 def test_ready_jobs_match_the_memory_engine(postgres_url, seed):
     clock, memory_clock = ManualClock(), ManualClock()
     with connect(postgres_url, clock=clock) as queue, memory_queue(clock=memory_clock) as reference:

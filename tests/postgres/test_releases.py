@@ -73,6 +73,7 @@ def test_a_cycle_that_releases_dependents_leases_them_in_four_statements(queue, 
     assert leased.job_id == join.job_id
 
 
+@pytest.mark.quick
 def test_completing_with_new_jobs_and_data_is_one_statement(queue, engine):
     queue.enqueue_many(ACME, [JobSpec("first")] * 2)
     leases = queue.lease_many(ACME, 2, worker_id="w")

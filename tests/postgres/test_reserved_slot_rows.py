@@ -9,7 +9,6 @@ from telha_queue.errors import LeaseConflict
 SCOPE = Scope.named("shop")
 
 
-@pytest.mark.matrix
 def test_reservation_commits_with_the_application_and_survives_a_restart(postgres, postgres_url):
     with connect(postgres_url) as queue, psycopg.connect(postgres.dsn) as connection:
         queue.set_limit("serial", running=1)

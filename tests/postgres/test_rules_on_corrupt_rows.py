@@ -31,10 +31,11 @@ def corrupt(postgres, postgres_schema):
 
 def test_key_of_a_corrupt_job_fails_only_its_batch_entry(queue, corrupt):
     corrupt(queue.enqueue(ACME, "job", idempotency_key="a"))
-    outcomes = queue.enqueue_many(ACME, [JobSpec("job", idempotency_key=key) for key in "ab"])
+    outcomes = queue.enqueue_many(ACME, [JobSpec("job", idempotency_key=key) for key in "ab"], atomic=False)
     assert [type(outcome) for outcome in outcomes] == [CorruptRecord, JobRecord]
 
 
+@pytest.mark.quick
 def test_corrupt_dependent_does_not_block_the_others(queue, corrupt):
     parent = queue.enqueue(ACME, "parent")
     first, second = queue.enqueue_many(ACME, [JobSpec("child", depends_on=[parent])] * 2)

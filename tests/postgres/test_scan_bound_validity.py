@@ -2,19 +2,14 @@
 
 import os
 import signal
-from contextlib import closing
 
 import pytest
 
-from telha_queue.engines.interface import NewJob
 from telha_queue.engines.postgres import migration_steps, scan_bounds
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.engine import PostgresEngine
-from telha_queue.engines.postgres.leasing import Claim
 from telha_queue.engines.postgres.migration_script import transaction
-from telha_queue.postgres import migrate
-from tests.postgres.activity import disconnect
-from tests.postgres.engines import NOW, SCOPE, TTL, enqueue, ids_of, lease, open_engine
+from tests.postgres.engines import SCOPE, enqueue, ids_of, lease, open_engine
 from tests.postgres.schemas import create_schema
 from tests.postgres.servers import FAST_SETTINGS, PgBouncer, Server
 from tests.postgres.test_scan_bounds import find_bound
@@ -33,7 +28,6 @@ def has_bound_after_polls(engine):
     return engine._claim_bounds._scans[SCOPE, None].bound is not None
 
 
-@pytest.mark.matrix(keep=["during"])
 @pytest.mark.parametrize("first_write", ["before", "during", "after"])
 def test_transaction_that_spans_the_upgrade(postgres, postgres_url, postgres_schema, monkeypatch, first_write):
     monkeypatch.setattr(migration_steps, "finish_in_background", lambda address: None)
@@ -68,7 +62,6 @@ def test_transaction_that_spans_the_upgrade(postgres, postgres_url, postgres_sch
         assert ids_of(lease(engine)) == ids_of(jobs)
 
 
-@pytest.mark.matrix
 def test_lease_that_a_crash_undoes_behind_a_pooler():
     settings = FAST_SETTINGS | {"autovacuum": "off", "bgwriter_lru_maxpages": "0"}
     with Server(settings) as server, PgBouncer(server) as pooler, open_engine(pooler.dsn) as engine:
@@ -85,33 +78,3 @@ def test_lease_that_a_crash_undoes_behind_a_pooler():
         server.wait_until(lambda: server.execute(WAL_WRITER) not in ([], [(wal_writer,)]))
         assert server.execute("SELECT ready FROM telha.job") == [(True,)]
         assert ids_of(lease(engine)) == ids_of(jobs)
-
-
-@pytest.mark.parametrize("notices_upgrade", [True, False])
-def test_bound_and_arrivals_of_schema_3_stay_valid(postgres, postgres_url, postgres_schema, notices_upgrade):
-    create_schema(postgres, postgres_schema, 3)
-    with closing(PostgresEngine(Database(postgres_url, checks_clock=False, checks_schema=False))) as engine:
-        last = enqueue(engine, priority=200) + enqueue(engine, priority=201)
-        find_bound(engine)
-        mixed = [NewJob("other", b"", priority, None, None, None) for priority in (1, 2, 3)]
-        jobs = engine.enqueue_many(SCOPE, mixed, True, NOW) + last  # one arrival for all priorities
-        migrate(postgres_url)
-        if notices_upgrade:
-            engine.tidy()
-        assert ids_of(lease(engine, 2)) == ids_of(jobs[:2])
-        find_bound(engine)
-        assert ids_of(lease(engine, 9)) == ids_of(jobs[2:])
-
-
-@pytest.mark.parametrize("reconnects", [True, False])
-@pytest.mark.parametrize("prefetch", [None, (100, 1000, None)])
-def test_leasing_continues_after_a_return_to_schema_3(postgres, postgres_url, postgres_schema, prefetch, reconnects):
-    with open_engine(postgres_url) as engine:
-        find_bound(engine)
-        postgres.execute(f"DROP SCHEMA {postgres_schema} CASCADE")
-        create_schema(postgres, postgres_schema, 3)
-        if reconnects:
-            disconnect(postgres, "true")
-        for job in enqueue(engine, 2):
-            assert ids_of(engine._lease(Claim(SCOPE, 1, 1000, None, "worker", TTL, NOW, prefetch))) == ids_of([job])
-        find_bound(engine)

@@ -53,7 +53,6 @@ def buffers_read(engine, work):
     return database.transaction(measure)
 
 
-@pytest.mark.matrix(keep=["None-None-True"])
 @pytest.mark.parametrize("holds_snapshot", [True, False])
 @pytest.mark.parametrize(("scope", "kinds"), [(SCOPE, None), (SCOPE, MAIL), (None, None), (None, MAIL)])
 def test_dead_entries_are_not_read(postgres, engine, other, scope, kinds, holds_snapshot):
@@ -130,6 +129,7 @@ def keep_no_arrivals(engine):
     )
 
 
+@pytest.mark.quick
 def test_a_bound_is_dropped_once_its_arrivals_are_deleted(engine, other):
     keep_no_arrivals(engine)
     enqueue(other)
@@ -188,7 +188,6 @@ def scope(request, other):
     return SCOPE if request.param == "one scope" else None
 
 
-@pytest.mark.matrix(keep=["all scopes"])
 def test_jobs_among_dead_entries_are_leased_without_reading_those(postgres, engine, other, scope):
     def require_cheap(jobs):
         for advances in False, True:

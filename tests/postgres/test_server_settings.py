@@ -11,7 +11,6 @@ from tests.postgres.servers import Server
 SCOPE = Scope.named("shop")
 
 
-@pytest.mark.matrix
 def test_commits_stay_durable_after_a_configuration_reload():
     with Server() as server, connect(server.url(pool_size=1)) as queue:
         server.execute("ALTER SYSTEM SET synchronous_commit = off")
@@ -47,6 +46,7 @@ def test_application_connection_with_another_encoding(postgres):
         postgres.execute('DROP DATABASE "café" WITH (FORCE)')
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("parameters", [{"schema": "information_schema"}, {"options": "-cfoo"}, {"options": "foo"}])
 def test_unusable_parameters_are_configuration_errors(postgres, parameters):
     with pytest.raises(ConfigError, match=r"information_schema|foo"):

@@ -83,7 +83,6 @@ def test_dashboard_and_metrics_include_workers_that_bypass_the_server(jobs, serv
         assert "mailbox full" in client.get(page).text
 
 
-@pytest.mark.matrix
 def test_slow_token_lookup_does_not_block_the_liveness_probe(serve, monkeypatch, run_concurrently):
     _, client = serve()
     is_waiting, has_answered = threading.Event(), threading.Event()

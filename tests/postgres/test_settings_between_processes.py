@@ -9,7 +9,6 @@ import pytest
 from telha_queue import JobState, Queue, QueueConfig, Scope, connect, connect_async
 from telha_queue.copying import copy_queue
 from telha_queue.engines.rules import settings as rules
-from telha_queue.errors import ConfigError
 from telha_queue.reports import Setting
 from tests.polling import wait_until
 
@@ -37,6 +36,7 @@ def age_requests(sql, secs):
     sql(f"UPDATE {{schema}}.setting_request SET expires_at = expires_at - {secs * 1_000_000}")
 
 
+@pytest.mark.quick
 def test_no_job_is_purged_or_dead_earlier_than_any_process_asked(process, clock, sql, caplog):
     with process(max_attempts=20, purge_after_secs=1000) as application:
         application.complete(lease(application))
@@ -103,18 +103,6 @@ def test_damaged_rows_leave_the_queue_usable(process, sql):
     queue = process(purge_after_secs=10)
     queue.complete(lease(queue))
     assert (queue.config.purge_after_secs, queue.fsck().found) == (0, {"setting_wrong": 1})
-
-
-def test_a_schema_without_the_tables_works_until_it_is_upgraded(process, sql):
-    process()
-    sql("ALTER TABLE {schema}.setting RENAME TO absent")
-    queue = process(max_attempts=1)
-    assert (queue.fail(lease(queue), "once").state, queue.fsck().is_clean) == (JobState.DEAD, True)
-    with pytest.raises(ConfigError, match="telha migrate"):
-        queue.configure(max_attempts=9)
-    sql("ALTER TABLE {schema}.absent RENAME TO setting")
-    queue.configure(max_attempts=9)
-    assert queue.config.max_attempts == 9
 
 
 def test_copies_and_asyncio_clients_see_the_settings(postgres_url, tmp_path):

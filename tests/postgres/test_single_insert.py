@@ -76,6 +76,7 @@ def test_new_jobs_of_several_scopes_need_no_rules(engine):
     assert stored == [[(SCOPE, 0), (SCOPE, 1)], [(OTHER_SCOPE, 2)]]
 
 
+@pytest.mark.quick
 def test_a_transaction_of_one_new_job_uses_the_statement(engine):
     group = JobGroup(SCOPE, [NewJob("mail", b"payload", 100, None, None, None)])
     with patch.object(engine, "_commit", side_effect=AssertionError):

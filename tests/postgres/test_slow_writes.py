@@ -2,9 +2,13 @@
 
 import threading
 
+import pytest
+
 from telha_queue import JobState, Scope, connect
 from telha_queue.worker import Worker, task
 from telha_queue.worker.leasing import lease_monitor, outcome_writer, refills
+
+pytestmark = pytest.mark.quick
 
 
 def test_jobs_that_a_slow_write_has_leased_are_run(postgres_url, monkeypatch):

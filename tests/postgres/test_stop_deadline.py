@@ -16,8 +16,6 @@ from tests.postgres.activity import wait_until_blocked
 from tests.postgres.servers import Server
 from tests.postgres.test_stopping import freeze, lock, lose_standby
 
-pytestmark = pytest.mark.matrix
-
 SCOPE = Scope.SYSTEM
 GRACE_SECS = 1
 BOUND_SECS = GRACE_SECS + 9

@@ -43,6 +43,7 @@ def lose_standby(server, stack):
     require_standby(server, "absent")
 
 
+@pytest.mark.quick
 def test_dropped_queue_disconnects(postgres, postgres_url):
     queue = connect(f"{postgres_url}&application_name=dropped")
     queue.enqueue(SCOPE, "k")
@@ -87,7 +88,6 @@ def test_close_cancels_a_blocked_lease(postgres, postgres_url, postgres_schema):
         wait_until(lambda: queue.find(job.job_id).state == JobState.PENDING)
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("fault", [shut_down, freeze, lock, lose_standby])
 def test_worker_stops(fault):
     finish, hang = threading.Event(), threading.Event()
@@ -106,7 +106,6 @@ def test_worker_stops(fault):
                 assert not worker.stop(grace_secs=1)
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("fault", [shut_down, freeze, lock])
 def test_idle_worker_does_not_wait_for_its_grace_period(fault):
     with Server() as server, ExitStack() as stack, connect(server.dsn, patience_secs=PATIENCE_SECS) as queue:

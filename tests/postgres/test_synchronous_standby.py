@@ -12,8 +12,6 @@ from telha_queue.engines.postgres import database
 from telha_queue.errors import ServerUnreachable
 from tests.postgres.servers import PgBouncer, Server
 
-pytestmark = pytest.mark.matrix
-
 SCOPE = Scope.SYSTEM
 WAITING = "FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND backend_type = 'client backend'"
 

@@ -232,12 +232,12 @@ for source in connection, connections["default"]:
 """
 
 
-@pytest.mark.matrix
 def test_djangos_connection_is_the_callers(postgres, postgres_url, app):
     subprocess.run([sys.executable, "-c", _DJANGO_PROGRAM, postgres.dsn, postgres_url], check=True, timeout=60)
     assert app.queue.ready_count() == 2
 
 
+@pytest.mark.quick
 def test_async_queue_uses_the_callers_scoped_session(postgres, postgres_url):
     async def main():
         async with connect_async(postgres_url) as queue, Caller(postgres.dsn, "scoped-psycopg") as caller:
@@ -295,7 +295,6 @@ def test_uncommitted_name_neither_blocks_nor_is_lost(postgres, postgres_schema, 
     wait_until(lambda: postgres.execute(f"SELECT name FROM {postgres_schema}.scope") == [(b"shop",)])
 
 
-@pytest.mark.matrix
 def test_poolers_only_connection_suffices_even_after_a_restart(pgbouncer):
     with Server() as server, PgBouncer(server, pool_size=1) as pooler, connect(pooler.dsn) as queue:
         server.stop()

@@ -40,7 +40,6 @@ class EnginePair:
 
 @pytest.mark.timeout(300)
 @pytest.mark.parametrize("profile", [name for name in driver.PROFILES if "fair" not in name])  # turns are per engine
-@pytest.mark.matrix
 def test_two_engines_match_reference(make_postgres_url, profile):
     engines = SimpleNamespace(open=lambda config: EnginePair(make_postgres_url(), config), reopen=EnginePair.restart)
     _, failure = driver.explore(engines, profile, SEED, EXAMPLES * STEPS_PER_EXAMPLE[profile] // 24)

@@ -38,7 +38,7 @@ def client(monkeypatch):
         resume.set()
 
 
-@pytest.mark.parametrize("endpoint", ["postgres", pytest.param("pgbouncer", marks=pytest.mark.matrix)])
+@pytest.mark.parametrize("endpoint", ["postgres", "pgbouncer"])
 def test_unread_batch_holds_no_lock(request, postgres, postgres_schema, postgres_url, endpoint, client):
     url = request.getfixturevalue(endpoint).url(schema=postgres_schema)
     with connect(postgres_url) as healthy, connect(url, patience_secs=0) as unlucky:
@@ -61,7 +61,6 @@ def test_large_statement_may_lock_rows_or_fail(postgres_url):
         assert read("SELECT pg_backend_pid()") == backend
 
 
-@pytest.mark.matrix
 def test_server_ends_stalled_sessions(client):
     host = "127.{}.{}.2".format(*os.urandom(2))
     large = f"SELECT repeat('x', {LARGE_BYTES})"

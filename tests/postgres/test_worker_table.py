@@ -1,11 +1,14 @@
 """The `worker` table: its migration, and its use by several clients."""
 
+import pytest
+
 from telha_queue import connect
 from telha_queue.postgres import migrate
 from telha_queue.reports import WORKER_EXPIRY_SECS
 from tests.postgres.schemas import create_schema
 
 
+@pytest.mark.quick
 def test_clients_share_the_list_and_delete_expired_rows(postgres, postgres_url, postgres_schema, clock):
     with connect(postgres_url, clock=clock) as first, connect(postgres_url, clock=clock) as second:
         first.announce_worker(None, worker_id="killed", started_at=0)

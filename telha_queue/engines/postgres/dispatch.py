@@ -9,7 +9,7 @@ A notification may carry these words, in which scopes and kinds are hashed:
 - `-scope:kind:id` answers an offer: the chosen process has leased the job, or found it gone. If no answer arrives
   within `ANSWER_SECS`, the others wake after all.
 
-This decides only who wakes. Any process may lease any job, and earlier releases wake on every offer.
+This decides only who wakes. Any process may lease any job.
 """
 
 from __future__ import annotations

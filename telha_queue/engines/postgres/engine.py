@@ -43,8 +43,9 @@ from telha_queue.reports import FsckReport, Setting
 class PostgresEngine(Skipping, Reads, LeaseChecks, LimitsAndPauses, Monitoring, ChangeFeed, Waits):
     """Stores jobs in one PostgreSQL schema, which any number of engines may share. See `Engine` for the contract."""
 
-    capabilities = Capabilities(durable=True, single_owner=False, networked=True)
-    recovered = None
+    capabilities = Capabilities(
+        durable=True, single_owner=False, networked=True, has_database=True, reads_finished=True
+    )
 
     def _reset_process_state(self) -> None:
         super()._reset_process_state()
@@ -60,7 +61,7 @@ class PostgresEngine(Skipping, Reads, LeaseChecks, LimitsAndPauses, Monitoring, 
     def settings(self, is_worker: bool) -> dict[str, Setting]:
         return self._settings.reload(is_worker)
 
-    def observe_settings(self) -> tuple[dict[str, Setting], dict[str, list[Any]] | None]:
+    def observe_settings(self) -> tuple[dict[str, Setting], dict[str, list[Any]]]:
         """See `SettingsCache.observe`."""
         return self._settings.observe()
 
@@ -90,7 +91,7 @@ class PostgresEngine(Skipping, Reads, LeaseChecks, LimitsAndPauses, Monitoring, 
     def fsck(self, repair: bool) -> FsckReport:
         self._settings.reload_if_stale()
         settings = self._settings.stored_rows()
-        report = check_jobs(self.database, self._config, self._is_migrated(), repair)
+        report = check_jobs(self.database, self._config, repair)
         return owned_rows.check(self, repair, setting_rules.check(settings, report))
 
     def flush(self) -> None:
@@ -103,9 +104,6 @@ class PostgresEngine(Skipping, Reads, LeaseChecks, LimitsAndPauses, Monitoring, 
         raise UnsupportedByEngine(
             "snapshots require a queue in a directory; back up a queue in PostgreSQL with pg_dump or pg_basebackup"
         )
-
-    def renewer(self) -> Never:
-        raise UnsupportedByEngine("the native lease keeper requires a queue in a directory")
 
     def close(self) -> None:
         try:

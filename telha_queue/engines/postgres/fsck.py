@@ -67,8 +67,7 @@ _LOST_LANES = """
         ) places GROUP BY scope, kind, job_group
         HAVING min(ARRAY[place]) IS DISTINCT FROM min(ARRAY[place]) FILTER (WHERE NOT is_job)
     ) lost HAVING count(*) > 0"""
-"""For the lanes of schemas before 4, which also remain after an upgrade until a lease has adopted them."""
-_HAS_LANE_V2 = "SELECT to_regclass('{schema}.lane_v2') IS NOT NULL"
+"""For the lanes of schemas before 4, which remain after an upgrade until a lease has adopted them."""
 _HAS_ADOPTED_LANES = """
     SELECT NOT EXISTS (SELECT FROM ONLY {schema}.lane)
         AND NOT EXISTS (SELECT FROM ONLY {schema}.lane_update WHERE place IS NOT NULL)"""
@@ -131,9 +130,9 @@ class _Repair(NamedTuple):
     """The id and version of the job that the repair was derived from. It is skipped if that job has changed."""
 
 
-def check_jobs(database: Database, config: QueueConfig, has_budgets: bool, repair: bool) -> FsckReport:
+def check_jobs(database: Database, config: QueueConfig, repair: bool) -> FsckReport:
     """Audit the tables in one snapshot. With `repair`, then apply each repair in a transaction of its own."""
-    audit = database.transaction(lambda: _Audit(database, config).run(has_budgets), snapshot=True)
+    audit = database.transaction(lambda: _Audit(database, config).run(), snapshot=True)
     repairs = audit.repairs if repair else []
     repaired = Counter(each.kind for each in repairs if database.transaction(partial(_apply, database, each)))
     return FsckReport(audit.jobs, dict(audit.found), dict(repaired), tuple(audit.findings))
@@ -160,8 +159,8 @@ class _Audit:
         self.findings: list[Finding] = []
         self.repairs: list[_Repair] = []
 
-    def run(self, has_budgets: bool) -> _Audit:
-        jobs = _JOBS.replace("{beside}", _BESIDE_JOBS if has_budgets else "1, false, NULL::bigint")
+    def run(self) -> _Audit:
+        jobs = _JOBS.replace("{beside}", _BESIDE_JOBS)
         for payload_bytes, result_bytes, *values, cost, is_parked, due_us in self._scan(jobs):
             self.jobs += 1
             stored = dict(zip(_DERIVED, values, strict=False))
@@ -171,8 +170,7 @@ class _Audit:
         self._check_orphans()
         self._check_metadata()
         self._check_lanes()
-        if has_budgets:
-            self._check_budgets()
+        self._check_budgets()
         return self
 
     def _check_job(
@@ -279,7 +277,7 @@ class _Audit:
             self._report(finding, _CORRECT_COUNTS, scope, kind, state)
 
     def _check_lanes(self) -> None:
-        is_v2 = self._database.read(_HAS_LANE_V2)[0][0] and self._database.read(_HAS_ADOPTED_LANES)[0][0]
+        is_v2 = self._database.read(_HAS_ADOPTED_LANES)[0][0]
         for (lanes,) in self._scan(_LOST_LANES_V2 if is_v2 else _LOST_LANES):
             finding = Finding(FindingKind.LIMIT_WRONG, None, None, b"", f"lanes that omit ready jobs: {lanes}")
             self._report(finding, _RESTORE_LIMITS)

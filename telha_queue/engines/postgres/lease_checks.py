@@ -100,7 +100,7 @@ class LeaseChecks(EngineBase):
         self._findings = _Findings()
 
     def check_leases(self, tokens: Sequence[LeaseToken]) -> list[LeaseStatus]:
-        """See `LeaseChecker`."""
+        """See `Engine.check_leases`."""
         rows = self.database.read(_VERSIONS, ([*{token.job_id for token in tokens}],), prepare=True)
         stored_by_id = {row[0]: _Stored(*row[1:]) for row in rows}
         statuses: list[LeaseStatus] = ["missing"] * len(tokens)
@@ -121,7 +121,7 @@ class LeaseChecks(EngineBase):
         return statuses
 
     def held_leases(self, scope: bytes | None, holder: str) -> list[LeaseToken]:
-        """See `LeaseFinder`."""
+        """See `Engine.held_leases`."""
         candidates = self._read_records([row[0] for row in self.database.read(_HELD, (scope, holder.encode()))])
         return [token_of(job) for _, _, job in candidates if job is not None and (job.worker_id or "").endswith(holder)]
 

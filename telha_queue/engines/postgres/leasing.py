@@ -29,7 +29,7 @@ from telha_queue.config import MAX_INLINE_BYTES, MIN_PREFETCH_ATTEMPTS
 from telha_queue.engines.interface import JobRecords, Kinds, Prefetch
 from telha_queue.engines.postgres.base import NO_WAIT, after_setting, placeholders
 from telha_queue.engines.postgres.database import CLOSE_STEP_SECS, Database, statement
-from telha_queue.engines.postgres.failures import is_transient, sqlstate
+from telha_queue.engines.postgres.failures import is_transient
 from telha_queue.engines.postgres.operations import Operations
 from telha_queue.engines.postgres.parameters import bytea_array, kind_bounds
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, read_row
@@ -64,10 +64,6 @@ RETURNING (
 A claim that finds no job stores no receipt, so a delayed copy of its request could otherwise lease a later job. The row
 locks keep reapers away from the claim's jobs while the commit waits for a standby.
 """
-_BOUND_INDEX = 11
-"""Of the scan bound in `_claim_arguments`, from 0."""
-_UNDEFINED = ("42883", "42704")
-"""The SQLSTATEs of a missing function and a missing type."""
 _RETRY_SECS = 0.25
 _SHORT_WAIT = "set_config('lock_timeout', '100ms', true)"
 _HOLDING_WAIT = "set_config('lock_timeout', least($11::bigint / 8000 + 1, 2147483647)::text, true)"
@@ -115,19 +111,13 @@ class Leasing(Operations):
 
     def _send(self, sent: list[ClaimId], claim: Claim, write: Sequence[Any] = (), continues: bool = False) -> Rows:
         """Run a claim, and add it to `sent`. `write` holds the arguments of a write that must succeed first."""
-        has_claim_v2 = self._has_claim_v2
-        prefetch = self._prefetch_arguments(claim) if has_claim_v2 else []
+        prefetch = self._prefetch_arguments(claim)
         wait = self._scheduler_wait(bool(write), continues)
-        sql = _claim_statement(has_claim_v2, len(write), bool(prefetch), self.database.lock_clause, wait)
-        arguments = [*self._claim_arguments(claim, continues, has_claim_v2), *write, *prefetch]
+        sql = _claim_statement(len(write), bool(prefetch), self.database.lock_clause, wait)
+        arguments = [*self._claim_arguments(claim, continues), *write, *prefetch]
         claim_id = ClaimId(*arguments[1:3])
         if self.database.in_transaction:
-            try:
-                return self.database.write(sql, arguments, prepare=True)
-            except JobError as error:
-                if sqlstate(error) in _UNDEFINED:  # this transaction has failed, but the next one can succeed
-                    self._has_claim_v2 = False
-                raise
+            return self.database.write(sql, arguments, prepare=True)
         most_jobs = claim.n + (prefetch[0] if prefetch else 0)
         build = partial(statement, prepare=True, is_large=most_jobs > _MAX_SMALL_JOBS)
         is_sealed = False
@@ -137,16 +127,7 @@ class Leasing(Operations):
             if self.database.is_in_doubt and not is_sealed:
                 session.execute(SEAL, claim_id)
                 is_sealed = True
-            try:
-                return build(self.database.for_attempt(sql), arguments)(session)
-            except JobError as error:
-                if not has_claim_v2 or sqlstate(error) not in _UNDEFINED:
-                    raise
-            # A failover or a restore has brought back schema 3. The claim keeps its id, as it may have been resent.
-            self._has_claim_v2 = False
-            older = arguments[: len(arguments) - len(prefetch)]
-            older[_BOUND_INDEX] = b""
-            return build(_claim_statement(False, len(write), False, "", ""), older)(session)
+            return build(self.database.for_attempt(sql), arguments)(session)
 
         try:
             sent.append(claim_id)
@@ -233,7 +214,7 @@ class Leasing(Operations):
     def _is_fair(self, claim: Claim) -> bool:
         return claim.scope is None and self._config.fairness == "fair"
 
-    def _claim_arguments(self, claim: Claim, continues: bool = False, has_claim_v2: bool = True) -> list[Any]:
+    def _claim_arguments(self, claim: Claim, continues: bool = False) -> list[Any]:
         scope, n, max_bytes, kinds, worker_id, ttl_us, now_us, _ = claim
         return [
             n,
@@ -246,7 +227,7 @@ class Leasing(Operations):
             min(max_bytes, _MAX_BIGINT),
             worker_id.encode(),
             ttl_us,
-            self._claim_bounds.for_claim((scope, kinds), now_us, has_claim_v2),
+            self._claim_bounds.for_claim((scope, kinds), now_us),
             0,  # p_due_after, which the scan bound has replaced
             _filter_id(kinds) if self._is_fair(claim) else None,
             continues,
@@ -294,14 +275,14 @@ class Leasing(Operations):
 
 
 @cache
-def _claim_statement(has_claim_v2: bool, write_arguments: int, prefetches: bool, lock_clause: str, wait: str) -> str:
+def _claim_statement(write_arguments: int, prefetches: bool, lock_clause: str, wait: str) -> str:
     """Return the statement whose parameters are those of the claim, of the write and of `prefetch_v1`.
 
     With a write, it yields no row if that lost a race, and a job of nulls if no job was ready. The numbers of jobs
     depend on the write's result, which makes the claim run after the write, and lease nothing if that lost.
     `wait` is from `Leasing._scheduler_wait`.
     """
-    claim = "{schema}.claim_v2" if has_claim_v2 else "{schema}.claim_v1"
+    claim = "{schema}.claim_v2"
     arguments = placeholders(2, 14)
     if prefetches:
         room = f"ROW({placeholders(16 + write_arguments, 4)})::{{schema}}.prefetch_v1"

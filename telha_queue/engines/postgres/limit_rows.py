@@ -36,12 +36,9 @@ def read_limit(values: Sequence[Any]) -> LimitSpec:
     return LimitSpec(name.decode(errors="replace"), scope, kinds, *rules)
 
 
-def stored_limits(database: Database, is_migrated: bool) -> list[LimitSpec]:
-    """Return every limit, in name order. Schema 2 has no budgets."""
-    if is_migrated:
-        query = f"SELECT {LIMIT_COLUMNS}, cost_count, cost_us FROM {{schema}}.job_limit {BUDGET_JOIN} ORDER BY name"
-    else:
-        query = f"SELECT {LIMIT_COLUMNS} FROM {{schema}}.job_limit ORDER BY name"
+def stored_limits(database: Database) -> list[LimitSpec]:
+    """Return every limit, in name order."""
+    query = f"SELECT {LIMIT_COLUMNS}, cost_count, cost_us FROM {{schema}}.job_limit {BUDGET_JOIN} ORDER BY name"
     return [read_limit(values) for values in database.read(query)]
 
 

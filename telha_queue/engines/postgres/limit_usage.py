@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from telha_queue.engines.interface import KeyUsages, LimitBlocks
-from telha_queue.engines.postgres import schema_2
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.limit_rows import read_key, read_override
 
@@ -69,17 +68,17 @@ _BLOCKS = """
     WHERE id = $2 AND (j.scope = $1 AND state = 0) IS TRUE ORDER BY ordinality"""
 
 
-def key_usages(database: Database, is_migrated: bool, name: str, max_keys: int, now_us: int) -> KeyUsages:
+def key_usages(database: Database, name: str, max_keys: int, now_us: int) -> KeyUsages:
     """See `Engine.limit_usage`. Requires a transaction."""
     database.read("SELECT set_config('jit', 'off', true)")
-    rows = database.read(_USAGE if is_migrated else schema_2.USAGE, (name.encode(), max_keys, now_us))
+    rows = database.read(_USAGE, (name.encode(), max_keys, now_us))
     return [
         (*read_key(by, key), running, starts, cost, waiting, oversized, until, read_override(name, by, key, own))
         for by, key, running, starts, cost, waiting, oversized, until, *own in rows
     ]
 
 
-def job_blocks(database: Database, is_migrated: bool, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
+def job_blocks(database: Database, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
     """See `Engine.blocking_limits`. Requires the planner settings of a lease."""
-    rows = database.read(_BLOCKS if is_migrated else schema_2.BLOCKS, (scope, job_id, now_us))
+    rows = database.read(_BLOCKS, (scope, job_id, now_us))
     return [(name.decode(errors="replace"), reason, until_us, other) for name, reason, until_us, other in rows]

@@ -1,8 +1,8 @@
 """Storing what holds jobs back: limits, overrides, cooldowns, weights and pauses. `claim_v2` enforces them.
 
 Changing a limit reopens the subqueues of its old and new kinds. It also reopens those under any budget that may have
-reserved room for jobs of these kinds (`test_a_change_leaves_other_kinds_alone`). Earlier releases do not say which
-limit they changed, so the limits are compared with their previous values in the table `applied_limit`. After an upgrade
+reserved room for jobs of these kinds (`test_a_change_leaves_other_kinds_alone`). A change does not say which
+limit it affects, so the limits are compared with their previous values in the table `applied_limit`. After an upgrade
 and in a repair, there are no previous values, and every subqueue is reopened.
 """
 
@@ -42,13 +42,12 @@ _SET_WEIGHT = "INSERT INTO {schema}.weight VALUES ($1, $2) ON CONFLICT (scope) D
 _HAS_ROOM = "SELECT count(*) < $3 FROM {schema}.pause WHERE (scope, kind) <> ($1, $2)"
 _PAUSE = "INSERT INTO {schema}.pause VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING"
 _WITH_ENDS = "{schema}.pause LEFT JOIN {schema}.pause_end USING (scope, kind, at)"
-_WITHOUT_ENDS = "{schema}.pause, (SELECT NULL::bigint AS until) never"
 _SET_ACTOR = "UPDATE {schema}.pause SET actor = $3 WHERE scope = $1 AND kind = $2"
 _DELETE_END = "DELETE FROM {schema}.pause_end WHERE scope = $1 AND kind = $2"
 _SET_END = """
     INSERT INTO {schema}.pause_end SELECT scope, kind, at, $3 FROM {schema}.pause WHERE scope = $1 AND kind = $2"""
-_RESUME = "DELETE FROM {schema}.pause WHERE scope = $1 AND kind = $2 AND at = $3"
-_RESUME_TIMED = f"WITH ended AS ({_DELETE_END} AND at = $3) {_RESUME}"
+_RESUME = f"""
+    WITH ended AS ({_DELETE_END} AND at = $3) DELETE FROM {{schema}}.pause WHERE scope = $1 AND kind = $2 AND at = $3"""
 
 
 class LimitsAndPauses(EngineBase):
@@ -91,23 +90,19 @@ class LimitsAndPauses(EngineBase):
         return existed
 
     def limits(self) -> list[LimitSpec]:
-        return stored_limits(self.database, self._is_migrated())
+        return stored_limits(self.database)
 
     def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
-        return self.database.transaction(
-            lambda: key_usages(self.database, self._is_migrated(), name, max_keys, now_us), snapshot=True
-        )
+        return self.database.transaction(lambda: key_usages(self.database, name, max_keys, now_us), snapshot=True)
 
     def blocking_limits(self, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
-        return self._read_usage(partial(job_blocks, self.database, self._is_migrated(), scope, job_id, now_us), now_us)
+        return self._read_usage(partial(job_blocks, self.database, scope, job_id, now_us), now_us)
 
     def set_override(self, spec: OverrideSpec, now_us: int) -> bool:
         results = self._set_key(spec, None, is_cooldown=False)
         return results[-1] is not None if any(spec[3:]) else any(results)
 
     def overrides(self, name: str, limit: int, after: LimitKey | None) -> list[OverrideSpec]:
-        if not self._is_migrated():
-            return []
         rows = self.database.read(
             _OVERRIDES, (name.encode(), b"" if after is None else key_bytes(after) + b"\0", limit)
         )
@@ -133,14 +128,14 @@ class LimitsAndPauses(EngineBase):
     def pause(
         self, scope: bytes | None, kind: str | None, actor: str, now_us: int, until_us: int | None = None
     ) -> bool:
-        key, pauses = _pause_key(scope, kind), self._pause_rows()
+        key = _pause_key(scope, kind)
 
         def store() -> bool:
             self.database.write("LOCK TABLE {schema}.pause IN SHARE ROW EXCLUSIVE MODE")  # leases only read, and go on
             self._end_pauses(now_us)
             if not self.database.read(_HAS_ROOM, (*key, MAX_PAUSES))[0][0]:
                 return False
-            ends = self.database.read(f"SELECT until FROM {pauses} WHERE scope = $1 AND kind = $2", key)
+            ends = self.database.read(f"SELECT until FROM {_WITH_ENDS} WHERE scope = $1 AND kind = $2", key)
             if not ends:
                 self.database.write(_PAUSE, (*key, now_us, actor.encode()))
             elif ends[0][0] is not None and (until_us is None or until_us > ends[0][0]):
@@ -148,8 +143,7 @@ class LimitsAndPauses(EngineBase):
             else:
                 self.database.await_standby()  # the row may have been written just now
                 return True
-            if pauses is _WITH_ENDS:
-                self.database.write(_DELETE_END, key)
+            self.database.write(_DELETE_END, key)
             if until_us is not None:
                 self.database.write(_SET_END, (*key, until_us))
             self.database.notify(ready=True)  # waiters must learn of its end, and a budget keeps no room for its jobs
@@ -163,14 +157,14 @@ class LimitsAndPauses(EngineBase):
         self._end_pauses(now_us)
         rows = self.database.read("SELECT at FROM {schema}.pause WHERE scope = $1 AND kind = $2", key)
         if rows:
-            self.database.write(_RESUME_TIMED if self._is_migrated() else _RESUME, (*key, *rows[0]))
+            self.database.write(_RESUME, (*key, *rows[0]))
             self.database.notify(ready=True, finished=False)
         else:
             self.database.await_standby()  # the pause may have been removed just now
         return bool(rows)
 
     def paused(self, now_us: int) -> list[Pause]:
-        query = f"SELECT scope, kind, at, actor, until FROM {self._pause_rows()} WHERE (until <= $1) IS NOT TRUE"
+        query = f"SELECT scope, kind, at, actor, until FROM {_WITH_ENDS} WHERE (until <= $1) IS NOT TRUE"
         return [
             Pause(self.scope_of(scope) if scope else None, _text(kind) or None, at, _text(actor), until)
             for scope, kind, at, actor, until in self.database.read(f"{query} ORDER BY scope, kind", (now_us,))
@@ -198,9 +192,6 @@ class LimitsAndPauses(EngineBase):
         self.database.write("SELECT true FROM {schema}.apply_limits_v1()")
         if drops_starts:  # no lease can add one now, because this transaction has the scheduler lock
             self.database.write("DELETE FROM {schema}.limit_start WHERE name = $1", (name.encode(),))
-
-    def _pause_rows(self) -> str:
-        return _WITH_ENDS if self._is_migrated() else _WITHOUT_ENDS
 
 
 def _pause_key(scope: bytes | None, kind: str | None) -> tuple[bytes, bytes]:

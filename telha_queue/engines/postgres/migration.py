@@ -29,9 +29,6 @@ from telha_queue.errors import (
     UnsupportedVersion,
 )
 
-OLDEST_USABLE_VERSION = 2
-"""A process that cannot upgrade the schema can still work on this version."""
-
 _ALREADY_EXISTS = ("42P07", "42710", "42723")
 _IS_UNFINISHED_COPY = "SELECT 1 FROM pg_tables WHERE schemaname = $1 AND tablename = 'unfinished_copy'"
 # Function bodies name their schema. pg_restore adds primary keys after the rows.
@@ -82,9 +79,9 @@ def existing_version(session: Session, address: Address) -> int:
 
 
 def require_current(session: Session, address: Address, create: bool) -> bool:
-    """Prepare the schema for use: upgrade it if this role can, or create it if it is missing and `create` is true.
+    """Prepare the schema for use: upgrade it, or create it if it is missing and `create` is true.
 
-    Returns whether this call created it.
+    Returns whether this call created it. Raises ConfigError if it needs an upgrade that this role cannot make.
     """
     applied = []
     version = stored_version(session, address) if create else existing_version(session, address)
@@ -96,14 +93,10 @@ def require_current(session: Session, address: Address, create: bool) -> bool:
     except (PermissionDenied, StorageError, TooBusy) as error:  # also a full disk, or an event trigger that forbids DDL
         if version == 0 or isinstance(error, (ServerUnreachable, UnsupportedVersion)):
             raise
-        problem = (
+        raise ConfigError(
             f"{address.name} has schema version {version} and could not be upgraded to {latest_version()}; "
             f"run telha migrate as the schema's owner ({str(error).removeprefix(f'{address.name}: ')})"
-        )
-        if version < OLDEST_USABLE_VERSION:
-            raise ConfigError(problem) from None
-        log.warning("%s", problem)
-        return False
+        ) from None
     repair(session)
     if version <= latest_version() and migration_steps.pending(session):
         migration_steps.finish_in_background(address)

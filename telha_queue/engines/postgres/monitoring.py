@@ -31,9 +31,8 @@ _THROUGHPUT_BY_KIND = """
     SELECT scope || kind, coalesce(sum(delta) FILTER (WHERE state = $1), 0)::bigint,
         coalesce(sum(delta) FILTER (WHERE state = $2), 0)::bigint
     FROM {schema}.count_delta WHERE state < 0 GROUP BY scope, kind"""
-_OLDEST_READY = "SELECT {schema}.oldest_ready_v1($1, $2, $3)"
 _TOO_MANY_KINDS = -1
-_OLDEST_READY_OF_FEW_KINDS = f"""
+_OLDEST_READY = f"""
     SELECT CASE WHEN EXISTS (SELECT FROM {{schema}}.limit_budget) AND (
         SELECT count(*) > least(greatest(32, sqrt(sum(pending))), 200) FROM (
             SELECT sum(delta) AS pending FROM {{schema}}.count_delta
@@ -137,11 +136,10 @@ class Monitoring(EngineBase):
         return self._integer("SELECT {schema}.estimate_archived_v1($1)", _EXACT_ARCHIVED) or 0
 
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
-        query = _OLDEST_READY_OF_FEW_KINDS if self._is_migrated() else _OLDEST_READY
-        since_us = self._integer(query, scope, kind_bounds(kinds), now_us, prepare=True)
+        since_us = self._integer(_OLDEST_READY, scope, kind_bounds(kinds), now_us, prepare=True)
         if since_us != _TOO_MANY_KINDS:
             return since_us
-        ready = ReadyJobs(self.database, is_migrated=True, now_us=now_us)
+        ready = ReadyJobs(self.database, now_us)
         return self._read_usage(lambda: ready.oldest(scope, kinds), now_us)
 
     def next_due_us(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:

@@ -81,7 +81,7 @@ class Reads(EngineBase):
         return self.get(None, job_id)
 
     def finished_among(self, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
-        """See `FinishedReader`."""
+        """See `Engine.finished_among`."""
         rows = self.database.read(_FINISHED_AMONG, ([key[-ID_BYTES:] for key in keys],), prepare=True)
         return {row[0]: row[1] and next(self._intact_jobs([row[2:]]), None) for row in rows}
 
@@ -106,7 +106,7 @@ class Reads(EngineBase):
                 rows = self.database.read(sql, (*filters, *position, wanted))
             else:
                 place = position[2] if position[1] == JobState.PENDING else _AFTER_ALL_PLACES
-                ready = ReadyJobs(self.database, self._is_migrated(), ready_at_us)
+                ready = ReadyJobs(self.database, ready_at_us)
                 page = partial(ready.page, scope, kinds, group, (position[0], place), wanted)
                 rows = self._read_usage(page, ready_at_us)
             jobs += self._intact_jobs(row[3:] for row in rows)
@@ -116,7 +116,7 @@ class Reads(EngineBase):
         return jobs
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
-        ready = ReadyJobs(self.database, self._is_migrated(), now_us)
+        ready = ReadyJobs(self.database, now_us)
         return self._read_usage(partial(ready.counts, scope, kinds), now_us)
 
     def list_newest(
@@ -135,10 +135,11 @@ class Reads(EngineBase):
     def list_by_key(self, scope: bytes | None, idempotency_key: str, before: bytes, limit: int) -> JobRecords:
         return self._page(_BY_KEY, lambda end: (scope, idempotency_key.encode(), end), before, limit)
 
-    def key_owners(self, scope: bytes, keys: Sequence[str]) -> JobRecords:
-        """See `KeyReader`."""
-        scopes, are_unique = [scope] * len(keys), [False] * len(keys)
-        rows = self.database.read(_KEY_OWNERS, (scopes, are_unique, [key.encode() for key in keys]), prepare=True)
+    def key_owners(self, scope: bytes, idempotency_keys: Sequence[str]) -> JobRecords:
+        scopes, are_unique = [scope] * len(idempotency_keys), [False] * len(idempotency_keys)
+        rows = self.database.read(
+            _KEY_OWNERS, (scopes, are_unique, [key.encode() for key in idempotency_keys]), prepare=True
+        )
         return [*self._intact_jobs(rows)]
 
     def dependents(self, scope: bytes, job_id: bytes, limit: int, after: bytes | None) -> JobRecords:
@@ -161,6 +162,10 @@ class Reads(EngineBase):
     def set_scope_name(self, scope: bytes, name: str) -> None:
         self.store_scope_name(scope, name)
 
+    def forget_scope(self, scope: bytes) -> None:
+        self.database.write("DELETE FROM {schema}.scope WHERE scope = $1", (scope,))
+        self._scope_cache.pop(scope, None)
+
     def store_scope_name(self, scope: bytes, name: str) -> bool:
         """Like `set_scope_name`. In the application's transaction, returns False if a rollback may remove the name."""
         database = self.database
@@ -169,8 +174,7 @@ class Reads(EngineBase):
             if rows := database.read(_IS_NAME_COMMITTED, (scope, name.encode())):
                 return bool(rows[0][0])
             warn_if_lookalike(name, self._read_scope)
-            # The application's transaction is the last resort: until it ends, no other process can store the name,
-            # and those of release 0.3.0 wait for it.
+            # The application's transaction is the last resort: until it ends, no other process can store the name.
             if database.is_borrowed and self._deferred_names.store_promptly(scope, name):
                 return True
             database.write(STORE_NAME, (scope, name.encode()))

@@ -12,7 +12,6 @@ from math import inf
 from typing import Any
 
 from telha_queue.engines.interface import Kinds, LimitKey, LimitSpec
-from telha_queue.engines.postgres import schema_2
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.limit_rows import OVERRIDE_NUMBERS, key_bytes, read_key, read_override, stored_limits
 from telha_queue.engines.postgres.parameters import kind_bounds
@@ -149,9 +148,8 @@ class _LimitState:
 class ReadyJobs:
     """The jobs that are ready at one time. Requires a snapshot with the planner settings of a lease."""
 
-    def __init__(self, database: Database, is_migrated: bool, now_us: int) -> None:
+    def __init__(self, database: Database, now_us: int) -> None:
         self._database = database
-        self._is_migrated = is_migrated
         self._now_us = now_us
 
     def counts(self, scope: bytes | None, kinds: Kinds) -> dict[str, int]:
@@ -180,7 +178,7 @@ class ReadyJobs:
 
     def _allowed_jobs(self, scope: bytes | None, kinds: Kinds) -> Iterable[tuple[bytes, Lane]]:
         """Return the places and lanes of the ready jobs that a limit applies to."""
-        specs = [spec for spec in stored_limits(self._database, self._is_migrated) if spec.restricts_leases]
+        specs = [spec for spec in stored_limits(self._database) if spec.restricts_leases]
         if not specs:
             return ()
         requeued = {spec.name: self._by_key(spec, _HOLDERS) if spec.ordered else {} for spec in specs}
@@ -201,7 +199,7 @@ class ReadyJobs:
     def _candidates(self, scope: bytes | None, kinds: Kinds, holders: list[bytes]) -> Candidates:
         """Return the due jobs that a lease could reach."""
         parameters = scope, kind_bounds(kinds), self._now_us
-        rows = self._database.read(_LANE_HEADS if self._is_migrated else schema_2.LANE_HEADS, parameters)
+        rows = self._database.read(_LANE_HEADS, parameters)
         jobs: Candidates = {}
         for job_scope, stored_kind, heads in rows + self._database.read(_OTHER_CANDIDATES, (*parameters, holders)):
             kind = stored_kind.decode(errors="replace")
@@ -213,13 +211,12 @@ class ReadyJobs:
         """Read the settings and the usage of a limit's keys."""
         spec, keys = limit.spec, [*limit.room]
         cooling = set()
-        for stored, is_cooling, *numbers in self._key_settings(spec, keys) if self._is_migrated else ():
+        for stored, is_cooling, *numbers in self._key_settings(spec, keys):
             key = read_key(spec.by, stored)
             limit.overridden[key] = with_override(spec, read_override(spec.name, spec.by, stored, numbers))
             if is_cooling:
                 cooling.add(key)
-        slots = _SLOTS if self._is_migrated else schema_2.SLOTS
-        running = self._by_key(spec, slots, self._now_us) if spec.running else {}
+        running = self._by_key(spec, _SLOTS, self._now_us) if spec.running else {}
         starts = self._by_key(spec, _STARTS, self._now_us - spec.rate_us) if spec.rate_us else {}
         windows = {key: own.rate_us for key, own in limit.overridden.items() if own.rate_us != spec.rate_us}
         starts |= self._in_windows(spec, _OWN_STARTS, windows)

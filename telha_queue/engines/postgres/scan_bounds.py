@@ -23,9 +23,7 @@ from dataclasses import dataclass
 from telha_queue.engines.interface import Kinds
 from telha_queue.engines.long_filter import MAX_CACHED_FILTERS, LongFilter
 from telha_queue.engines.postgres.database import Database
-from telha_queue.engines.postgres.failures import sqlstate
 from telha_queue.engines.postgres.parameters import kind_bounds
-from telha_queue.errors import JobError
 
 ADVANCE_CLAIMS = 32
 ADVANCE_JOBS = 500
@@ -36,10 +34,7 @@ LIFETIME_US = 60_000_000
 MIN_BUFFERS = 64
 """Using a bound costs about as much as reading this many buffers, so a cheaper head gets none."""
 MAX_FILTERS = 4096
-_UNDEFINED_FUNCTION = "42883"
-_ADVANCE_V1 = "SELECT {schema}.advance_bound_v1($1, $2, $3, $4)"
-_ADVANCE_V2 = "SELECT {schema}.advance_bound_v2($1, $2, $3, $4)"
-_V2_PREFIX = b"2"
+_ADVANCE = "SELECT {schema}.advance_bound_v2($1, $2, $3, $4)"
 
 Selection = tuple[bytes | None, Kinds]
 """The scope and kind filter of a lease."""
@@ -62,7 +57,7 @@ class ClaimBounds:
         self._scans: dict[Selection, _Scan] = {}
         self._long_filters: set[LongFilter] = set()
 
-    def for_claim(self, selection: Selection, now_us: int, has_claim_v2: bool) -> bytes:
+    def for_claim(self, selection: Selection, now_us: int) -> bytes:
         """Return the bound for a claim, or an empty one. May query the database."""
         if (scan := self._scans.get(selection)) is None:
             if type(selection[1]) is LongFilter:
@@ -71,8 +66,6 @@ class ClaimBounds:
                 self._scans, self._long_filters = {}, set()
             scan = self._scans[selection] = _Scan()
         bound = scan.bound
-        if bound and not has_claim_v2 and bound.startswith(_V2_PREFIX):  # schema 3 cannot parse it
-            bound = None
         is_old = bound is not None and abs(now_us - scan.advanced_us) >= ADVANCE_US
         if (is_old or scan.claims >= ADVANCE_CLAIMS or scan.jobs >= ADVANCE_JOBS) and not self._database.in_transaction:
             scan.claims, scan.jobs, scan.advanced_us = 0, 0, now_us
@@ -83,11 +76,7 @@ class ClaimBounds:
             if type(selection[1]) is LongFilter:  # every claim parses the bound, so it gets one enclosing range
                 bounds = bounds[0], bounds[-1]
             parameters = selection[0], bounds, bound, MIN_BUFFERS
-            try:
-                [(bound,)] = self._database.read(_ADVANCE_V2 if has_claim_v2 else _ADVANCE_V1, parameters, prepare=True)
-            except JobError as error:
-                if sqlstate(error) != _UNDEFINED_FUNCTION:  # on schema 2, or after a return to schema 3
-                    raise
+            [(bound,)] = self._database.read(_ADVANCE, parameters, prepare=True)
             scan.bound = bound
         scan.claims += 1
         return bound or b""
