@@ -15,7 +15,6 @@ from telha_queue._internal.green import green_library
 from telha_queue.client.local_transport import LocalTransport
 from telha_queue.client.transport import refusal_as_unknown
 from telha_queue.errors import JobError, PayloadTooLarge, StorageError
-from telha_queue.shared.older_releases import adapted
 from telha_queue.shared.protocol import CLOCK_SYNC_US, MAX_SENDS, METHODS, Channel, greet
 
 NOT_SENT = object()
@@ -81,7 +80,7 @@ class ChannelPool(PoolBase):
             transport.sleep(transport.wake_count, _RESEND_PAUSE_US)
             with refusal_as_unknown(may_have_written):
                 transport.refresh_handshake(deadline)  # the last greeting may be from a server that was stopping
-        channel = connection.channel = adapted(channel)
+        connection.channel = channel
         return channel
 
     def _may_connect(self) -> bool:
@@ -91,7 +90,7 @@ class ChannelPool(PoolBase):
     def _dial(self) -> Channel | None:
         greeting = self._transport.greeting
         if greeting.shared_socket and not green_library():  # a channel would block the other green threads
-            with suppress(OSError, JobError):  # unreachable, full, another user's or of another protocol version
+            with suppress(OSError, JobError):  # unreachable, full, another user's or of an unsupported release
                 channel = greet(self._transport.connect_beside(os.fsdecode(greeting.shared_socket)))
                 if channel.greeting.instance == greeting.shared_instance and not channel.greeting.is_full:
                     channel.max_request_bytes = greeting.max_message_bytes

@@ -78,12 +78,12 @@ def _parse_address(address: str, token: str | None, tls: bool | str, patience_se
 
 
 def _parse_token(token: object) -> str | None:
-    """Remove the byte order mark and outer whitespace of a token read from a file. Errors never include the token."""
+    """Remove the outer whitespace of a token read from a file. Errors never include the token."""
     if token is None:
         return None
     if not isinstance(token, str):
         raise ConfigError(f"token must be a string, not {type(token).__name__}; read its file as text")
-    text = token.removeprefix("\ufeff").strip()
+    text = token.strip()
     if invalid := re.search(r"[^ -~]", text):
         raise ConfigError(
             f"the token has U+{ord(invalid[0]):04X} at position {invalid.start() + 1}, but must be printable ASCII; "

@@ -9,17 +9,18 @@ import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Any, Never
+from typing import Any
 from uuid import UUID
 
 from telha_queue._internal._wire import pack_jobs, pack_new_jobs, pack_tokens
-from telha_queue.client.older_releases import ServerFeatures
+from telha_queue.client.split_calls import finish_in_halves
 from telha_queue.client.transport import Transport
 from telha_queue.data import Rows, split_key
 from telha_queue.engines.interface import (
     UNFENCED,
     Capabilities,
     DataWrite,
+    Engine,
     FailureInfo,
     FinishResult,
     JobGroup,
@@ -40,15 +41,15 @@ from telha_queue.engines.interface import (
     TransactionResult,
     Weights,
 )
-from telha_queue.engines.separate_calls import finish_in_halves, finish_separately
 from telha_queue.errors import InvalidType, JobError, JobNotFound, NotEnded, UnsupportedByEngine
 from telha_queue.facade import arguments as check
 from telha_queue.facade.tickets import TICKET_BITS
 from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, LeaseStatus, ReapReport, position_at
-from telha_queue.model.transitions import Command, Operation
+from telha_queue.model.transitions import COMMAND_FIELDS, Command, Operation
 from telha_queue.queue import Queue
 from telha_queue.reports import (
     Changes,
+    EraseReport,
     Finding,
     FindingKind,
     FsckReport,
@@ -59,26 +60,15 @@ from telha_queue.reports import (
     WorkerInfo,
 )
 from telha_queue.scope import Scope, scope_as_stored
-from telha_queue.shared.older_values import metering_in
 from telha_queue.wire import messages
-from telha_queue.wire.features import (
-    DIAGNOSE_FEATURE,
-    FINISH_FEATURE,
-    HOLDERS_FEATURE,
-    KEYS_FEATURE,
-    METERING_FEATURE,
-    PURGE_COMPLETED_FEATURE,
-    RECLAIM_FEATURE,
-    SEARCH_FEATURE,
-    SETTINGS_FEATURE,
-    WORKERS_FEATURE,
-)
+from telha_queue.wire.features import ERASE_FEATURE, OUTCOMES_FEATURE
 from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, records_of
 from telha_queue.wire.limits import limit_message, limit_of, number_fields, override_of, usages_of
 from telha_queue.wire.settings import configure_request, settings_of
 from telha_queue.wire.values import actor_and_reason, kinds_message, lease_message, scope_of
 from telha_queue.wire.workers import worker_message, worker_of
 
+_RPC_NAMES = {operation: operation.name.title().replace("_", "") for operation in Operation}
 _PROGRESS_SCALE = 1_000_000
 _ACCEPT_LATE = "accept_if_unclaimed"
 _MAX_CACHED_SCOPES = 1024
@@ -105,33 +95,28 @@ def _scope_message(scope: bytes | None) -> Any:
     return None if scope is None else messages.Scope(key=scope)
 
 
-class ServerEngine:
+class ServerEngine(Engine):
     """An engine whose jobs are stored by a server."""
 
     capabilities = Capabilities(
-        durable=True, single_owner=False, wakes_when_due=True, remote=True, networked=True, throttles=True
+        durable=True, single_owner=False, wakes_when_due=True, remote=True, networked=True, throttles=True, erases=True
     )
-    recovered = None
 
     def __init__(self, transport: Transport) -> None:
         self.transport = transport
-        self.client_identity = transport.identity
-        self._server = ServerFeatures(transport)
         self._scopes: dict[bytes, Scope] = {}
         self._unsent_names: dict[bytes, str] = {}
         """Scope names the server may not have yet. Each is sent with the next call that stores data in its scope."""
 
+    @property
+    def client_identity(self) -> str:
+        return self.transport.identity
+
     # Writing jobs.
 
     def enqueue(self, scope: bytes, job: NewJob, now_us: int) -> JobRecord:
-        if job.group is not None:
-            self._server.require_limits("groups")
         with self._sending_name(scope) as scope_message:
-            request = messages.EnqueueRequest(scope=scope_message, job=new_job_message(job))
-            record = self._server.write("Enqueue", request, metering_in([job]), self._job)
-        if job.group is not None:
-            self._server.verify_groups([job], [record])
-        return record
+            return self._job("Enqueue", messages.EnqueueRequest(scope=scope_message, job=new_job_message(job)))
 
     def enqueue_many(self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int) -> Outcomes:
         with self._sending_name(scope) as scope_message:
@@ -140,12 +125,8 @@ class ServerEngine:
             if packed is not None:  # no job has a group
                 request.packed = packed
             else:
-                self._server.require_groups(jobs)
                 request.jobs.extend(map(new_job_message, jobs))
-            outcomes = self._server.write("EnqueueMany", request, metering_in(jobs), self._outcomes)
-        if packed is None:
-            self._server.verify_groups(jobs, outcomes)
-        return outcomes
+            return self._outcomes("EnqueueMany", request)
 
     def lease_next(
         self, scope: bytes | None, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
@@ -167,20 +148,15 @@ class ServerEngine:
         return leased[0] if leased else None
 
     def update(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
-        if command.operation is Operation.RECLAIM:
-            with self._server.requiring("reclaim", RECLAIM_FEATURE):
-                return self._job("Reclaim", messages.ReclaimRequest(lease=lease_message(token)))
-        return self._job(command.operation.name.title(), _update_request(token, command))
+        return self._job(_RPC_NAMES[command.operation], _update_request(token, command))
 
     def check_leases(self, tokens: Sequence[LeaseToken]) -> LeaseStatuses:
         request = messages.CheckLeasesRequest(packed=pack_tokens(tokens))
-        with self._server.requiring("check_leases", RECLAIM_FEATURE):
-            return [*self.transport.call("CheckLeases", request).statuses]
+        return [*self.transport.call("CheckLeases", request).statuses]
 
     def held_leases(self, scope: bytes | None, holder: str) -> LeaseTokens:
         request = messages.HeldLeasesRequest(scope=_scope_message(scope), holder=holder)
-        with self._server.requiring("finding a worker's leases", HOLDERS_FEATURE):
-            leases = self.transport.call("HeldLeases", request).leases
+        leases = self.transport.call("HeldLeases", request).leases
         return [LeaseToken(each.scope_key, each.job_id, each.worker_id, each.lease_generation) for each in leases]
 
     def update_many(
@@ -194,14 +170,12 @@ class ServerEngine:
         return self._outcomes("ExtendMany", request)
 
     def report_cost(self, token: LeaseToken, cost: int, now_us: int) -> JobRecord:
-        with self._server.requiring_metering("report_cost"):
-            return self._job("ReportCost", messages.ReportCostRequest(lease=lease_message(token), cost=cost))
+        return self._job("ReportCost", messages.ReportCostRequest(lease=lease_message(token), cost=cost))
 
     def throttle(self, token: LeaseToken, delay_us: int, limit: str | None, now_us: int) -> JobRecord:
         """Run `Queue.throttle` in the server, because its steps alone would need more than the lease permission."""
-        with self._server.requiring_metering("throttle"):
-            request = messages.ThrottleRequest(lease=lease_message(token), delay_us=delay_us, limit=limit)
-            return self._job("Throttle", request)
+        request = messages.ThrottleRequest(lease=lease_message(token), delay_us=delay_us, limit=limit)
+        return self._job("Throttle", request)
 
     def complete(self, token: LeaseToken, accept_late: bool, result: bytes | None, now_us: int) -> JobRecord:
         return self._job("Complete", _completion(lease_message(token), accept_late, result))
@@ -225,11 +199,7 @@ class ServerEngine:
         greeting = self.transport.greeting  # reconnecting refreshes it, as does its age
         if _needs_splitting(len(tokens), results, failures, greeting.max_message_bytes):
             return finish_in_halves(self, *args)
-        if FINISH_FEATURE in greeting.features and (
-            finished := self._server.try_call(FINISH_FEATURE, self._finish_together, *args)
-        ):
-            return finished
-        return finish_separately(self, *args)
+        return self._finish_together(*args)
 
     def _finish_together(
         self,
@@ -249,7 +219,7 @@ class ServerEngine:
             late=_ACCEPT_LATE if accept_late else None,
             **({} if terms is None else _lease_fields(n, *terms[:4])),
         )
-        if terms is not None and terms[4] is not None:  # an older server ignores these, and so prefetches nothing
+        if terms is not None and terms[4] is not None:
             request.prefetch, request.prefetch_bytes, kinds = terms[4]
             if kinds is not None:
                 request.prefetch_kinds.CopyFrom(kinds_message(kinds))
@@ -273,22 +243,25 @@ class ServerEngine:
             return [*self._operate("purge", jobs, None)]
         return self._outcomes("Purge", messages.JobIds(scope=_scope_message(scope), job_ids=jobs))
 
+    def erase(self, scope: bytes, dry_run: bool) -> EraseReport:
+        self._require_feature(ERASE_FEATURE, "erase")
+        reply = self.transport.call("Erase", messages.EraseRequest(scope=_scope_message(scope), dry_run=dry_run))
+        if not dry_run:
+            self._scopes.pop(scope, None)
+            self._mark_names_sent([scope])
+        return EraseReport(*(getattr(reply, name) for name in EraseReport._fields))
+
     def _operate(self, action: str, seen: Sequence[Any], detail: str | None) -> JobRecords:
         """Apply an action to previously listed jobs. Jobs that have changed since are omitted from the result."""
         actor, reason = actor_and_reason(detail)
         request = messages.OperateManyRequest(action=action, packed=pack_jobs(seen), actor=actor, reason=reason)
         return self._jobs("OperateMany", request)
 
-    @property
-    def can_skip_locked(self) -> bool:
-        """Whether the server is known to honor `skipping_locked`, which predates this feature. Does not block."""
-        return RECLAIM_FEATURE in self.transport.greeting.features
-
     def transact(
         self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
     ) -> TransactionResult:
-        new_jobs = [job for _, jobs in groups for job in jobs]
-        self._server.require_groups(new_jobs)
+        if any(change.command.operation is Operation.RECORD_OUTCOME for change in changes):
+            self._require_feature(OUTCOMES_FEATURE, "Transaction.record_outcome")
         request = messages.TransactRequest(changes=map(_change, changes))
         scopes = []
         for scope, jobs in groups:
@@ -297,12 +270,19 @@ class ServerEngine:
         for key, value in puts:
             family, row_key = split_key(key)
             request.puts.add(family=family, key=row_key, value=value)
-        reply = self._server.transact(request, metering_in(new_jobs))
+        reply = self.transport.call("Transact", request)
         self._mark_names_sent(scopes)
-        records = self._records(reply.stored)
-        self._server.verify_groups(new_jobs, records)
-        stored = iter(records)
+        stored = iter(self._records(reply.stored))
         return self._records(reply.changed), [[next(stored) for _ in jobs] for _, jobs in groups]
+
+    def _require_feature(self, feature: str, what: str) -> None:
+        """Raise UnsupportedByEngine if the server is of the previous release, and so lacks `what`."""
+        transport = self.transport
+        if feature not in transport.greeting.features:
+            transport.in_flight.run(transport.refresh_handshake)  # gRPC reconnects to an upgraded server silently
+        if feature not in transport.greeting.features:
+            version = transport.greeting.version
+            raise UnsupportedByEngine(f"the server (telha-queue {version}) does not support {what}; upgrade it")
 
     # Scope names.
 
@@ -364,10 +344,7 @@ class ServerEngine:
             group=group,
             ready=ready_at_us is not None,
         )
-        if group is None and ready_at_us is None:
-            return self._jobs("List", request)
-        self._server.require_limits("the group and ready filters")
-        return self._jobs("ListFiltered", request)
+        return self._jobs("List", request)
 
     def list_newest(
         self, scope: bytes | None, state: JobState, archived: bool, since_us: int, before: bytes, limit: int
@@ -380,13 +357,12 @@ class ServerEngine:
     def list_by_key(self, scope: bytes | None, idempotency_key: str, before: bytes, limit: int) -> JobRecords:
         return self._search(scope, position_at(0, before), limit, idempotency_key=idempotency_key)
 
-    def key_owners(self, scope: bytes, keys: Sequence[str]) -> JobRecords:
-        with self._server.requiring("reading many idempotency keys", KEYS_FEATURE):
-            return self._jobs("GetByIdempotencyKeys", messages.IdempotencyKeys(scope=_scope_message(scope), keys=keys))
+    def key_owners(self, scope: bytes, idempotency_keys: Sequence[str]) -> JobRecords:
+        request = messages.IdempotencyKeys(scope=_scope_message(scope), keys=idempotency_keys)
+        return self._jobs("GetByIdempotencyKeys", request)
 
     def _search(self, scope: bytes | None, before: bytes, limit: int, **fields: Any) -> JobRecords:
         """Search by indexed fields only, so that every examined job matches and the page is never cut short."""
-        self._server.require("searches and newest-first lists", SEARCH_FEATURE)
         request = messages.SearchRequest(scope=_scope_message(scope), after=before.hex(), limit=limit, **fields)
         return self.jobs_of(self.transport.call("Search", request).jobs)
 
@@ -407,7 +383,6 @@ class ServerEngine:
         }
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
-        self._server.require_limits("ready counts")
         return dict(sorted(self.transport.call("ReadyCountsByKind", _counts_request(scope, kinds)).kinds.items()))
 
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
@@ -452,37 +427,34 @@ class ServerEngine:
     def pause(
         self, scope: bytes | None, kind: str | None, actor: str, now_us: int, until_us: int | None = None
     ) -> bool:
-        duration_us, metering = (None, None) if until_us is None else (until_us - now_us, "timed pauses")
+        duration_us = None if until_us is None else until_us - now_us
         with self._sending_name(scope) as scope_message:
             request = messages.PauseRequest(scope=scope_message, kind=kind, actor=actor, duration_us=duration_us)
-            return bool(self._server.write("Pause", request, metering, self.transport.call).done)
+            return bool(self.transport.call("Pause", request).done)
 
     def resume(self, scope: bytes | None, kind: str | None, now_us: int) -> bool:
         return bool(self.transport.call("Resume", messages.ResumeRequest(scope=_scope_message(scope), kind=kind)).done)
 
-    # Limits and fairness. A server that predates them has none to report.
+    # Limits and fairness.
 
     def set_limit(self, spec: LimitSpec, now_us: int) -> bool:
-        self._server.require_limits("limits")
         with self._sending_name(spec.scope) as scope_message:
-            metering = None if spec.cost_count is None else "cost_rate"
-            self._server.write("SetLimit", limit_message(spec, scope_message), metering, self.transport.call)
+            self.transport.call("SetLimit", limit_message(spec, scope_message))
         return True  # the server raises if there are too many
 
     def remove_limit(self, name: str, now_us: int) -> bool:
-        self._server.require_limits("limits")
         return bool(self.transport.call("RemoveLimit", messages.LimitName(name=name)).done)
 
     def limits(self) -> Limits:
-        return [*map(limit_of, self._server.read_limits("Limits", messages.Nothing()).limits)]
+        return [*map(limit_of, self.transport.call("Limits", messages.Nothing()).limits)]
 
     def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
-        reply = self._server.read_limits("LimitUsage", messages.LimitUsageRequest(name=name, max_keys=max_keys))
+        reply = self.transport.call("LimitUsage", messages.LimitUsageRequest(name=name, max_keys=max_keys))
         return usages_of(name, reply, self._key_of)
 
     def set_override(self, spec: OverrideSpec, now_us: int) -> bool:
         numbers = number_fields(spec)
-        with self._server.requiring_metering("limit overrides"), self._sending_name(spec.scope) as scope_message:
+        with self._sending_name(spec.scope) as scope_message:
             key = _key_fields(spec.name, scope_message, spec.key)
             if not any(numbers.values()):
                 return bool(self.transport.call("RemoveLimitOverride", messages.RemoveLimitOverrideRequest(**key)).done)
@@ -492,7 +464,7 @@ class ServerEngine:
     def overrides(self, name: str, limit: int, after: LimitKey | None) -> Overrides:
         position = after and messages.LimitOverride(scope=_scope_message(after[0]), key=after[1])
         request = messages.LimitOverridesRequest(name=name, limit=limit, after=position)
-        reply = self._server.read_limits("LimitOverrides", request, METERING_FEATURE)
+        reply = self.transport.call("LimitOverrides", request)
         return [override_of(name, row, self._key_of) for row in reply.overrides]
 
     def cool_down(
@@ -500,13 +472,13 @@ class ServerEngine:
     ) -> bool:
         if only_extends:
             raise UnsupportedByEngine("a client extends a cooldown only through throttle")
-        with self._server.requiring_metering("cooldowns"), self._sending_name(scope) as scope_message:
+        with self._sending_name(scope) as scope_message:
             fields = _key_fields(name, scope_message, key)
             self.transport.call("CoolDown", messages.CoolDownRequest(**fields, duration_us=max(until_us - now_us, 0)))
         return True  # the server raises if there is no such key
 
     def blocking_limits(self, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
-        reply = self._server.read_limits("WhyWaiting", messages.JobId(scope=_scope_message(scope), job_id=job_id))
+        reply = self.transport.call("WhyWaiting", messages.JobId(scope=_scope_message(scope), job_id=job_id))
         return [
             (row.limit, row.reason, row.until or None, next(iter(row.job_ids), None))
             for row in reply.reasons
@@ -514,42 +486,35 @@ class ServerEngine:
         ]
 
     def set_weight(self, scope: bytes, weight: int) -> None:
-        self._server.require_limits("weights")
         with self._sending_name(scope) as scope_message:
             self.transport.call("SetWeight", messages.Weight(scope=scope_message, weight=weight))
 
     def weights(self) -> Weights:
-        reply = self._server.read_limits("Weights", messages.Nothing())
+        reply = self.transport.call("Weights", messages.Nothing())
         return [(self._key_of(row.scope), row.weight) for row in reply.weights]
 
     # Settings.
 
     def configure(self, values: Mapping[str, Any]) -> None:
-        self._server.require("stored settings", SETTINGS_FEATURE)
-        if "purge_completed_after_secs" in values:
-            self._server.require("purge_completed_after_secs", PURGE_COMPLETED_FEATURE)
         self.transport.call("Configure", configure_request(values))
 
     def settings(self, is_worker: bool) -> dict[str, Setting]:
-        self._server.require("stored settings", SETTINGS_FEATURE)
         return settings_of(self.transport.call("Settings", messages.Nothing()))
 
     # Workers.
 
     def announce_worker(self, worker: WorkerInfo, now_us: int) -> bool:
-        self._call_workers("AnnounceWorker", worker_message(worker))
+        self.transport.call("AnnounceWorker", worker_message(worker))
         return True  # the server raises if there are too many
 
     def withdraw_worker(self, worker_id: str, started_at: int) -> None:
-        self._call_workers("WithdrawWorker", messages.WithdrawWorkerRequest(worker_id=worker_id, started_at=started_at))
+        self.transport.call(
+            "WithdrawWorker", messages.WithdrawWorkerRequest(worker_id=worker_id, started_at=started_at)
+        )
 
     def workers(self, scope: bytes | None, now_us: int) -> Workers:
-        reply = self._call_workers("Workers", messages.WorkersRequest(scope=_scope_message(scope)))
+        reply = self.transport.call("Workers", messages.WorkersRequest(scope=_scope_message(scope)))
         return [*map(worker_of, reply.workers)]
-
-    def _call_workers(self, name: str, request: Any) -> Any:
-        self._server.require("the list of workers", WORKERS_FEATURE)
-        return self.transport.call(name, request)
 
     # Application data.
 
@@ -631,7 +596,6 @@ class ServerEngine:
 
     def diagnose(self) -> Sequence[dict[str, str]]:
         """Run the server's health checks, and return the fields of each result."""
-        self._server.require("health checks", DIAGNOSE_FEATURE)
         results = self.transport.call("Diagnose", messages.Nothing()).results
         return [{name: getattr(row, name) for name in row.DESCRIPTOR.fields_by_name} for row in results]
 
@@ -642,7 +606,7 @@ class ServerEngine:
         self.transport.call("Reopen", messages.Nothing())
 
     def fsck(self, repair: bool) -> FsckReport:
-        reply = self.transport.call("Fsck", messages.FsckRequest(repair=repair, any_kind=True))
+        reply = self.transport.call("Fsck", messages.FsckRequest(repair=repair, any_kind=True))  # for 0.7.0
         findings = tuple(
             Finding(
                 FindingKind(finding.kind),
@@ -661,10 +625,6 @@ class ServerEngine:
         """`directory` is a name within the server's snapshot directory, not a path."""
         reply = self.transport.call("Snapshot", messages.SnapshotRequest(name=os.fspath(directory)))
         return SnapshotReport(Path(reply.directory), reply.seen, reply.size_bytes)
-
-    def renewer(self) -> Never:
-        """Unsupported: the native lease keeper cannot make RPCs."""
-        raise UnsupportedByEngine("the native lease keeper requires a queue opened from a directory")
 
     def close(self) -> None:
         self.transport.close()
@@ -804,24 +764,16 @@ def _update_request(token: LeaseToken, command: Command) -> Any:
     """Encode a command for the RPC that is named after its operation."""
     if command.operation in UNFENCED:
         return _operator_request(command, scope=_scope_message(token.scope), job_id=token.job_id)
-    lease, ttl_us = lease_message(token), command.ttl_us or None
-    match command.operation:
-        case Operation.EXTEND:
-            return messages.ExtendRequest(lease=lease, lease_ttl_us=ttl_us)
-        case Operation.CHECKPOINT:
-            return messages.CheckpointRequest(
-                lease=lease, continuation=command.continuation, durable=command.durable, lease_ttl_us=ttl_us
-            )
-        case Operation.PROGRESS:
-            fraction = command.progress / _PROGRESS_SCALE
-            return messages.ProgressRequest(lease=lease, fraction=fraction, text=command.detail, lease_ttl_us=ttl_us)
-        case Operation.STATS:
-            return messages.StatsRequest(lease=lease, detail=command.detail)
-        case Operation.FAIL:
-            return _failure(lease, FailureInfo.of(command))
-        case Operation.RELEASE:
-            return messages.ReleaseRequest(lease=lease, delay_us=command.delay_us)
-    raise ValueError(f"{command.operation.name} has no RPC")
+    lease = lease_message(token)
+    if command.operation is Operation.FAIL:
+        return _failure(lease, FailureInfo.of(command))
+    if command.operation is Operation.PROGRESS:
+        fields = {"fraction": command.progress / _PROGRESS_SCALE, "text": command.detail, "ttl_us": command.ttl_us}
+    else:
+        fields = {name: getattr(command, name) for name in COMMAND_FIELDS[command.operation]}
+    if "ttl_us" in fields:
+        fields["lease_ttl_us"] = fields.pop("ttl_us") or None
+    return getattr(messages, f"{_RPC_NAMES[command.operation]}Request")(lease=lease, **fields)
 
 
 def _operator_request(command: Command, **job: Any) -> Any:
@@ -843,4 +795,14 @@ def _change(change: JobUpdate) -> Any:
     if operation in (Operation.EXTEND, Operation.RESET):
         lease, ttl_us, resets = lease_message(token), command.ttl_us or None, operation is Operation.RESET
         return messages.Change(extend=messages.ExtendChange(lease=lease, lease_ttl_us=ttl_us, resets_attempts=resets))
+    if operation is Operation.RECORD_OUTCOME:
+        outcome = messages.OutcomeChange(
+            scope=_scope_message(change.scope),
+            job_id=change.job_id,
+            result=change.result,
+            dead_reason=command.continuation.decode() or None,
+            detail=command.detail,
+            not_before=command.not_before,
+        )
+        return messages.Change(record_outcome=outcome)
     return messages.Change(**{operation.name.lower(): _update_request(token, command)})

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from contextlib import suppress
 from functools import partial
 from typing import Any, cast
 
@@ -27,14 +26,13 @@ from telha_queue.engines.interface import (
     Results,
     TransactionResult,
 )
-from telha_queue.errors import InvalidArgument, JobError
+from telha_queue.errors import JobError
 from telha_queue.facade.tickets import pack_ticket
 from telha_queue.job import JobRecord
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.shared.payloads import Preloader
 from telha_queue.shared.protocol import encode_terms
 from telha_queue.shared.update_calls import transact_call, update_call, update_many_call
-from telha_queue.wire.features import FENCE_FEATURE
 
 _FREQUENT = (Operation.EXTEND, Operation.PROGRESS, Operation.CHECKPOINT, Operation.FAIL, Operation.RELEASE)
 
@@ -108,14 +106,13 @@ class LocalEngine(ServerEngine):
     def transact(
         self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
     ) -> TransactionResult:
-        """Only transactions under leases are frequent. The RPC also explains what an older server lacks."""
+        """Only transactions under leases are frequent."""
         is_fenced = changes and all(change.command.worker_id for change in changes)
         has_names = any(scope in self._unsent_names for scope, _ in groups)
-        if is_fenced and not has_names and FENCE_FEATURE in self.transport.greeting.features:
-            with suppress(InvalidArgument):  # nothing was written, and an older server may have replaced this one
-                result: TransactionResult = self._call(*transact_call(changes, groups, puts, 0))
-                if result is not NOT_SENT:
-                    return result
+        if is_fenced and not has_names:
+            result: TransactionResult = self._call(*transact_call(changes, groups, puts, 0))
+            if result is not NOT_SENT:
+                return result
         return super().transact(changes, groups, puts, now_us)
 
     def lease_next(
@@ -164,7 +161,7 @@ class LocalEngine(ServerEngine):
         super()._receive_leases(jobs)
         self._preloader.load(jobs, MAX_LEASE_BYTES, self.transport.greeting.shared_instance)
         try:
-            for job in jobs:  # those that remain if the server is older, or has no shared-mode socket
+            for job in jobs:  # those that remain if the server has no shared-mode socket
                 if job.payload_bytes > MAX_INLINE_BYTES:
                     job.payload  # noqa: B018
         except JobError:  # the lease succeeded, and reading the payload tries again

@@ -36,6 +36,7 @@ from telha_queue.errors import (
     Unauthenticated,
     UnsupportedByEngine,
 )
+from telha_queue.shared.peers import require_supported
 from telha_queue.wire import headers, messages
 from telha_queue.wire.messages import CALLS
 from telha_queue.wire.status_codes import queue_error_of
@@ -47,7 +48,7 @@ _CONNECTION_ERRORS = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.CANCELLED)
 """A server that is shutting down reports CANCELLED for the calls it abandons."""
 _REFUSALS = (TooBusy, Unauthenticated)
 """A server raises these before it looks for the reply to an earlier attempt."""
-_CALLS_WITHOUT_TIMEOUT = ("Fsck", "Reopen")
+_CALLS_WITHOUT_TIMEOUT = ("Erase", "Fsck", "Reopen")
 """Calls whose duration grows with the size of the queue."""
 _BUSY_RETRY_US = 1_000_000
 _TOO_LARGE = re.compile(r"message larger than max \((\d+) vs\. (\d+)\)")
@@ -101,6 +102,7 @@ class Transport:
             ("grpc.initial_reconnect_backoff_ms", 100),
             ("grpc.min_reconnect_backoff_ms", 1000),
             ("grpc.max_reconnect_backoff_ms", 2000),
+            ("grpc.dns_min_time_between_resolutions_ms", 1000),  # a restarted container may have a new IP address
             ("grpc.use_local_subchannel_pool", 1),
             ("grpc.enable_http_proxy", 0),
             ("grpc.keepalive_time_ms", 10_000),
@@ -377,6 +379,7 @@ class Transport:
                 while True:
                     try:
                         reply = greeting.result(_CLOSE_POLL_SECS)
+                        require_supported(f"the server at {self._address.target}", reply.version)
                         self.clock.reset(reply.now)
                         return _Handshake(reply, time.monotonic_ns())
                     except grpc.FutureTimeoutError:

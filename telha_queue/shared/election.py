@@ -64,7 +64,7 @@ class Lock(enum.IntEnum):
     SETTINGS = 7
     """Shared by clients that do not let a later client change any setting."""
     HEARTBEAT = 8
-    """The holder of BUSY updates the file's modification time while it runs. Earlier releases do not."""
+    """The holder of BUSY updates the file's modification time while it runs, if it can start a thread."""
 
 
 _SHARED_LOCKS = (Lock.CLIENTS, Lock.PASSIVE, Lock.SETTINGS)

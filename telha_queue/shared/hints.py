@@ -15,7 +15,7 @@ _COPY_SECS = 0.05
 
 
 class OwnerHints:
-    """Implements `HintChannel`. With an owner of an older release, each call to it raises UnsupportedByEngine."""
+    """Implements `HintChannel`."""
 
     def __init__(self, pool: ConnectionPool) -> None:
         self._pool = pool

@@ -39,7 +39,6 @@ from telha_queue.shared.settings import (
     Settings,
     conflicts,
     from_resolved,
-    require_known,
     stated_settings,
     storing_command,
     to_config,
@@ -256,9 +255,6 @@ class Launcher:
     def _accept(self, channel: Channel, poller: Poller) -> Channel:
         try:
             self._adopt(channel)
-            if not self._has_connected:  # an established client keeps working if an older release takes over
-                chosen = [name for name, value in self._stated.items() if value != QueueConfig._field_defaults[name]]
-                require_known(chosen, channel.greeting.settings)
             if Lock.SETTINGS in self._locks:
                 self._check(channel.greeting.settings)
             self.config = to_config(channel.greeting.settings)

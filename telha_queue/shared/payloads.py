@@ -8,7 +8,7 @@ from typing import Any
 
 from telha_queue._internal._channel import set_payload, unloaded_payloads
 from telha_queue.engines.interface import JobRecords
-from telha_queue.errors import JobError, UnsupportedByEngine
+from telha_queue.errors import JobError
 
 REPLY_BYTES = 1 << 20
 """A reply ends with the payload that reaches this size, so that the owner's loop soon serves other clients."""
@@ -39,10 +39,9 @@ class Preloader:
 
     def _fetch(self, job_ids: list[bytes], owner_instance: bytes) -> Any:
         if owner_instance != self._socket_only_owner:
-            with suppress(UnsupportedByEngine):  # an older owner
-                payloads = self._call("map_payloads", (job_ids,))
-                if not isinstance(payloads, list) or None not in payloads:  # None: the area could not be mapped
-                    return payloads
+            payloads = self._call("map_payloads", (job_ids,))
+            if not isinstance(payloads, list) or None not in payloads:  # None: the area could not be mapped
+                return payloads
             self._socket_only_owner = owner_instance
         return self._call("load_payloads", (job_ids,))
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import os
 import shlex
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 from telha_queue.config import ENV_PREFIX, SETTING_NAMES, QueueConfig
 from telha_queue.engines.rules.settings import STORABLE, encode
-from telha_queue.errors import UnsupportedByEngine, short_repr
+from telha_queue.errors import short_repr
 from telha_queue.reports import Setting
 
 Settings = dict[str, Any]
@@ -42,15 +42,6 @@ def stated_settings(config: QueueConfig | None) -> Settings:
         return to_settings(config)
     names = {name.removeprefix(ENV_PREFIX).lower() for name in os.environ if name.startswith(ENV_PREFIX)}
     return {name: value for name, value in to_settings(QueueConfig.from_env()).items() if name in names}
-
-
-def require_known(names: Iterable[str], known: Container[str]) -> None:
-    """Raise UnsupportedByEngine unless an owner that reports the `known` settings can apply all of `names`."""
-    if unknown := [name for name in names if name not in known]:
-        raise UnsupportedByEngine(
-            f"the queue's owner is too old to support {', '.join(unknown)}; "
-            "upgrade it and restart the processes that use the queue"
-        )
 
 
 def storing_command(stated: Settings, current: Settings) -> str:

@@ -15,18 +15,13 @@ from telha_queue.engines.interface import (
     LeaseToken,
     unfenced,
 )
-from telha_queue.model.transitions import Command, Operation
+from telha_queue.model.transitions import COMMAND_FIELDS, Command, Operation
 
 PARAMETERS = {
-    "extend": ("token", "ttl_us"),
-    "checkpoint": ("token", "continuation", "durable", "ttl_us"),
-    "progress": ("token", "progress", "detail", "ttl_us"),
-    "stats": ("token", "detail"),
-    "release": ("token", "delay_us"),
-    "reclaim": ("token",),
-    "retry": ("scope", "job_id", "detail"),
-    "cancel": ("scope", "job_id", "detail"),
-    "reschedule": ("scope", "job_id", "priority", "not_before", "detail"),
+    **{
+        operation.name.lower(): (*(("scope", "job_id") if operation in UNFENCED else ("token",)), *fields)
+        for operation, fields in COMMAND_FIELDS.items()
+    },
     "fail": ("token", "failure"),
     "extend_many": ("tokens", "ttl_us", "atomic"),
     "fail_many": ("tokens", "failures", "atomic"),

@@ -9,7 +9,6 @@ from typing import Any
 from uuid import UUID
 
 from telha_queue import errors
-from telha_queue._internal.named_tuples import field_values
 from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec, NewJob, OverrideSpec
 from telha_queue.job import Cause, DeadJob, Exact, JobState, ReapReport, Recovered
 from telha_queue.model.transitions import Command, Operation
@@ -38,7 +37,7 @@ _OTHER_COMMAND_DEFAULTS = Command(Operation.EXTEND)[_SHORT_COMMAND_FIELDS:]
 def _command_fields(command: Command) -> tuple[object, ...]:
     """Most commands need only their first fields, and ext/python/direct_requests.pxd reads that form.
 
-    The operation is sent as a number. An older owner rejects an unknown number, but disconnects on an unknown member.
+    The operation is sent as a number. An owner rejects an unknown number, but disconnects on an unknown member.
     """
     is_short = command[_SHORT_COMMAND_FIELDS:] == _OTHER_COMMAND_DEFAULTS
     operation = int(command.operation) if type(command.operation) is Operation else command.operation
@@ -46,7 +45,7 @@ def _command_fields(command: Command) -> tuple[object, ...]:
 
 
 _FIELDS: dict[type, Callable[[Any], tuple[object, ...]]] = {
-    **dict.fromkeys(_NAMED_TUPLES, field_values),
+    **dict.fromkeys(_NAMED_TUPLES, tuple),
     **dict.fromkeys((Cause, FindingKind, JobState, Operation), lambda member: (member.value,)),
     **dict.fromkeys((Exact, PosixPath, UUID), lambda value: (str(value),)),
     Command: _command_fields,
@@ -57,14 +56,6 @@ _FIELDS: dict[type, Callable[[Any], tuple[object, ...]]] = {
     ),
 }
 """For each type, a function that returns the arguments of its constructor."""
-_ADDED_DEFAULTS: dict[type, tuple[object, ...]] = {
-    Command: (None,),
-    LimitSpec: (None, None),
-    NewJob: (1, 0, None),
-    Pause: (None,),
-    WorkerInfo: ((), ()),
-}
-"""The defaults of the last fields, which revision 0 lacks. They are omitted, so that it can decode the value."""
 _TYPES = {cls.__name__: cls for cls in _FIELDS}
 _ERRORS = {
     name: cls for name, cls in vars(errors).items() if isinstance(cls, type) and issubclass(cls, errors.JobError)
@@ -75,10 +66,7 @@ def to_fields(value: object) -> tuple[object, ...]:
     """Return the name of a value's type, followed by its fields. Raises TypeError for an unsupported type."""
     cls = type(value)
     if cls in _FIELDS:
-        fields, defaults = _FIELDS[cls](value), _ADDED_DEFAULTS.get(cls)
-        if defaults is not None and fields[-len(defaults) :] == defaults:
-            fields = fields[: -len(defaults)]
-        return (cls.__name__, *fields)
+        return (cls.__name__, *_FIELDS[cls](value))
     if isinstance(value, errors.JobError):
         return next(base.__name__ for base in cls.__mro__ if base.__name__ in _ERRORS), value.args, vars(value)
     raise TypeError(f"a {cls.__name__} cannot be sent to another process")

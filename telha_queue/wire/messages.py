@@ -14,7 +14,7 @@ from google.protobuf import descriptor_pb2, descriptor_pool, message_factory
 FILE = Path(__file__).with_name("jobs.binpb")
 SERVICE = "telha.jobs.v1.Jobs"
 METERED = "Metered"
-"""The suffix of an RPC's second name, which is unknown to the servers that would ignore some of its fields."""
+"""The suffix of an RPC's second name, which clients of 0.7.0 use for costs, debouncing and timed pauses."""
 
 POOL = descriptor_pool.DescriptorPool()
 """A private pool, because the application may have generated its own classes from the same file."""

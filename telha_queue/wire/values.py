@@ -14,7 +14,7 @@ from telha_queue._internal.text import unprintable
 from telha_queue.config import MAX_FILTER_KINDS, MAX_KIND_BYTES, MAX_KINDS
 from telha_queue.engines.long_filter import MAX_CACHED_FILTERS, LongFilter
 from telha_queue.errors import InvalidArgument, InvalidScope
-from telha_queue.job import ID_BYTES, Exact, Lease
+from telha_queue.job import ID_BYTES, Exact, Lease, Prefix
 from telha_queue.reports import MAX_ACTOR_BYTES
 from telha_queue.scope import Scope
 from telha_queue.wire import messages
@@ -71,14 +71,14 @@ def kinds_of(message: Any) -> Sequence[str] | None:
         encoded = message.SerializeToString()
         if len(encoded) <= MAX_FILTER_BYTES:
             return _long_kinds_of(encoded)
-    return [*message.prefixes, *map(Exact, message.exact)] or None
+    return [*map(Prefix, message.prefixes), *map(Exact, message.exact)] or None
 
 
 @lru_cache(maxsize=MAX_CACHED_FILTERS)
 def _long_kinds_of(encoded: bytes) -> tuple[str, ...]:
     """`Queue` validates a tuple only the first time that it gets it."""
     message = messages.Kinds.FromString(encoded)
-    return (*message.prefixes, *map(Exact, message.exact))
+    return (*map(Prefix, message.prefixes), *map(Exact, message.exact))
 
 
 def kinds_message(kinds: tuple[tuple[str, bool], ...] | None) -> Any:

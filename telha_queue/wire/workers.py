@@ -8,9 +8,10 @@ from typing import Any
 from telha_queue.engines.interface import kind_pairs
 from telha_queue.facade.batch_sizes import batch_sizes_as_kinds
 from telha_queue.facade.full_limits import limits_as_kinds
+from telha_queue.job import Exact
 from telha_queue.reports import WorkerInfo, WorkerSchedule
 from telha_queue.wire import messages
-from telha_queue.wire.values import kinds_message, kinds_of, scope_message, scope_of
+from telha_queue.wire.values import kinds_message, scope_message, scope_of
 
 
 def worker_message(worker: WorkerInfo) -> Any:
@@ -30,7 +31,7 @@ def worker_of(message: Any) -> WorkerInfo:
     return WorkerInfo(
         message.worker_id,
         scope_of(message.scope) if message.HasField("scope") else None,
-        tuple(sorted(kinds_of(message.kinds) or ())) or None,
+        tuple(sorted([*message.kinds.prefixes, *map(Exact, message.kinds.exact)])) or None,
         message.concurrency,
         message.running if message.HasField("running") else None,
         message.started_at,

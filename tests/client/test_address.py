@@ -177,6 +177,7 @@ def test_http_proxy_is_ignored(
         assert queue.list() == []
 
 
+@pytest.mark.quick
 def test_unawaited_connect_async_raises_usage_hint(served: RestartableServer) -> None:
     pending: Any = connect_async(served.address)
     with pytest.raises(AttributeError, match="await connect_async"):
@@ -187,7 +188,6 @@ def test_unawaited_connect_async_raises_usage_hint(served: RestartableServer) ->
 
 @pytest.mark.parametrize("missing", ["grpc", "greenlet"])
 @pytest.mark.parametrize("statement", ["from telha_queue.client import LeaseStream", "telha_queue.connect('unix:s')"])
-@pytest.mark.matrix(keep=["*connect*-grpc"])
 def test_missing_client_extra_is_named(missing: str, statement: str) -> None:
     program = f"import sys; sys.modules[{missing!r}] = None; import telha_queue; {statement}"
     result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=False, timeout=20)
@@ -207,6 +207,7 @@ def test_tls_uses_system_ca_certificates(
         assert queue.list() == []
 
 
+@pytest.mark.quick
 def test_ca_lookup_ignores_working_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "ca-certificates.crt").write_text("untrusted")
     monkeypatch.chdir(tmp_path)

@@ -20,6 +20,8 @@ from tests.async_adapter import in_loop
 from tests.client.conftest import RestartableServer
 from tests.conftest import TIMEOUT_SECS
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 LARGE_PAYLOAD = b"x" * 10_000
 """Large enough to be stored separately from the job record."""

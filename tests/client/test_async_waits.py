@@ -18,7 +18,6 @@ ACME = Scope.named("acme")
 WAITER_COUNT = 1000
 
 
-@pytest.mark.matrix
 def test_async_waiters_need_no_threads(run_async: Callable[..., None], on_wait: Callable[..., None]) -> None:
     def client_threads() -> set[threading.Thread]:
         # The telha-grpc threads belong to the in-process server.
@@ -99,6 +98,7 @@ def test_cancelled_lease_call_releases_job_without_using_attempt(
     assert (job.state, job.attempts, job.lease_generation) == (JobState.PENDING, 0, 1)
 
 
+@pytest.mark.quick
 def test_async_close_waits_for_in_flight_call(
     run_async: Callable[..., None], served: RestartableServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -76,7 +76,6 @@ ENDS_IN_A_MINUTE = {
 }
 
 
-@pytest.mark.matrix(keep=["shared-*", "*-delay"])
 @pytest.mark.parametrize("call", ENDS_IN_A_MINUTE)
 def test_duration_counts_from_the_stepped_clock(served, client, call):
     served.queue.set_limit("api", by="scope", running=10)
@@ -142,7 +141,6 @@ def test_refused_step_leaves_the_estimate_alone(served, connect, monkeypatch):
     assert queue.now_us() <= served.queue.now_us()
 
 
-@pytest.mark.matrix(keep=["next-*"])
 @pytest.mark.parametrize("is_rpc", [False, True])
 @pytest.mark.parametrize(
     "lease_more",

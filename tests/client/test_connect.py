@@ -140,6 +140,7 @@ def test_oversized_request_is_not_sent(connect: Callable[..., Queue]) -> None:
     assert queue.list() == []
 
 
+@pytest.mark.quick
 def test_connect_rejects_invalid_address(served: RestartableServer) -> None:
     for address in ("", None, "pics", "http://127.0.0.1:8640", "localhost", "localhost:http"):
         with pytest.raises(ConfigError, match="an address must be unix:PATH or HOST:PORT"):

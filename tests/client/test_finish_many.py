@@ -1,4 +1,4 @@
-"""finish_many on every transport: older owners and servers, restricted tokens, size limits and lost replies."""
+"""finish_many on every transport: restricted tokens, size limits and lost replies."""
 
 from __future__ import annotations
 
@@ -6,22 +6,21 @@ import asyncio
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from typing import Any
+from unittest.mock import Mock
 
 import grpc
 import pytest
 
 from telha_queue import Failure, JobRecord, JobSpec, JobState, Queue, Scope
 from telha_queue.client import connect_async
-from telha_queue.client.local_engine import LocalEngine
 from telha_queue.client.local_transport import LocalTransport
 from telha_queue.client.shielding import CallFailed
 from telha_queue.errors import LeaseConflict, PayloadTooLarge, PermissionDenied, StorageError, TooBusy
 from telha_queue.server.access import Permission
-from telha_queue.server.grpc import dispatcher, listener, local_connection
 from telha_queue.server.tokens import Tokens
-from telha_queue.shared import service as shared_service
-from telha_queue.wire.messages import CALLS
 from tests.client.conftest import ACME, RestartableServer
+
+pytestmark = pytest.mark.quick
 
 Finish = Callable[..., Any]
 Connect = Callable[..., Any]
@@ -30,18 +29,6 @@ LARGE = b"x" * 5000
 TERMS = {"scope": ACME, "worker_id": "w"}
 WITH_TOKEN = ["local socket", "grpc", "async"]
 TRANSPORTS = ["shared", "shared socket", *WITH_TOKEN]
-
-
-def remove_finish_many(served: RestartableServer, patch: pytest.MonkeyPatch, *, is_announced: bool = False) -> None:
-    """Restart the server as a version without the call."""
-    served.stop()
-    for module in (listener, local_connection):
-        patch.setattr(module, "CALLS", {name: call for name, call in CALLS.items() if name != "FinishMany"})
-    methods = {name: method for name, method in shared_service.METHODS.items() if name != "finish_many"}
-    patch.setattr(shared_service, "METHODS", methods)
-    if not is_announced:
-        patch.setattr(dispatcher, "FEATURES", [])
-    served.start()
 
 
 @pytest.fixture
@@ -77,15 +64,8 @@ def stored(served: RestartableServer, jobs: list[JobRecord]) -> list[tuple[JobSt
 
 
 @pytest.mark.parametrize("transport", TRANSPORTS)
-@pytest.mark.parametrize("version", ["current", "older", "downgraded after the handshake"])
-def test_worker_cycles(
-    served: RestartableServer, open_finish: Finish, monkeypatch: pytest.MonkeyPatch, transport: str, version: str
-) -> None:
-    if version != "current":
-        remove_finish_many(served, monkeypatch, is_announced=version != "older")
+def test_worker_cycles(served: RestartableServer, open_finish: Finish, transport: str) -> None:
     finish = open_finish(transport)
-    if version != "current":
-        monkeypatch.setattr(dispatcher, "FEATURES", [])
     served.queue.enqueue(GLOBEX, "x")
     first = start(served, finish, 3, 4)
     outcomes, second = finish(first[:2], [b"", LARGE], [Failure(first[2], "no", retryable=False)], n=2, **TERMS)
@@ -123,12 +103,9 @@ def test_token_cannot_reach_other_scopes_or_leases(served: RestartableServer, op
 
 
 @pytest.mark.parametrize("transport", ["shared socket", "async"])
-@pytest.mark.parametrize("is_older", [False, True])
 def test_outcomes_above_the_request_limit_are_split(
-    served: RestartableServer, open_finish: Finish, monkeypatch: pytest.MonkeyPatch, transport: str, is_older: bool
+    served: RestartableServer, open_finish: Finish, transport: str
 ) -> None:
-    if is_older:
-        remove_finish_many(served, monkeypatch)
     served.stop()
     served.start(max_message_bytes=20_000)
     finish = open_finish(transport)
@@ -142,29 +119,27 @@ def test_outcomes_above_the_request_limit_are_split(
     assert stored(served, outcomes) == [*((JobState.COMPLETED, each) for each in results), *[(JobState.DEAD, None)] * 8]
 
 
-def test_error_after_the_first_separate_call(
+def test_error_after_the_first_half_has_an_unknown_outcome(
     served: RestartableServer, open_finish: Finish, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def refuse(*_: object) -> None:
-        raise TooBusy("busy")
+    def refuse_next(*args: Any, **kwargs: Any) -> Any:
+        monkeypatch.setattr(served.queue, "finish_many", Mock(side_effect=TooBusy("busy")))
+        return Queue.finish_many(served.queue, *args, **kwargs)
 
-    remove_finish_many(served, monkeypatch)
+    served.stop()
+    served.start(max_message_bytes=20_000)
     finish = open_finish("grpc")
-    first, second, third = start(served, finish, 3, 1)
-    monkeypatch.setattr(type(served.queue), "fail_many", lambda *_, **__: refuse())
-    monkeypatch.setattr(LocalEngine, "lease_many", refuse)
-    with pytest.raises(TooBusy):
-        finish([], None, [Failure(third, "no")])
-    with pytest.raises(StorageError) as raised:
-        finish([first], None, [Failure(third, "no")])
+    jobs = start(served, finish, 2)
+    monkeypatch.setattr(served.queue, "finish_many", refuse_next)
+    with pytest.raises(StorageError, match="only some outcomes") as raised:
+        finish(jobs, [bytes(8000)] * 2)
     assert raised.value.outcome == "unknown"
-    [done], leased = finish([second], n=1, **TERMS)
-    assert (done.state, leased) == (JobState.COMPLETED, [])
+    assert [state for state, _ in stored(served, jobs)] == [JobState.COMPLETED, JobState.LEASED]
 
 
-@pytest.mark.parametrize("is_downgraded", [False, True])
+@pytest.mark.parametrize("restarts", [False, True])
 def test_lost_reply_is_never_reported_as_a_lost_lease(
-    served: RestartableServer, open_finish: Finish, monkeypatch: pytest.MonkeyPatch, is_downgraded: bool
+    served: RestartableServer, open_finish: Finish, monkeypatch: pytest.MonkeyPatch, restarts: bool
 ) -> None:
     finish, attempt = open_finish("local socket"), LocalTransport._attempt
     jobs = start(served, finish, 1, 2)
@@ -173,12 +148,13 @@ def test_lost_reply_is_never_reported_as_a_lost_lease(
         monkeypatch.setattr(LocalTransport, "_attempt", attempt)
         attempt(*args, **options)
         args[0]._idle.pop()[1].socket.close()
-        if is_downgraded:
-            remove_finish_many(served, monkeypatch)
+        if restarts:
+            served.stop()
+            served.start()
         raise CallFailed(grpc.StatusCode.UNAVAILABLE, "lost")
 
     monkeypatch.setattr(LocalTransport, "_attempt", lose_reply)
-    if is_downgraded:
+    if restarts:
         with pytest.raises(StorageError) as raised:
             finish(jobs, n=1, **TERMS)
         assert raised.value.outcome == "unknown"

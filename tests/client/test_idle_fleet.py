@@ -5,8 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from telha_queue import JobSpec, Queue, Scope
 from tests.conftest import TIMEOUT_SECS
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 CLIENTS = 8

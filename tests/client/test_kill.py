@@ -78,7 +78,6 @@ def retry_unknown_outcome(call: Callable[[], object]) -> object:
                 raise
 
 
-@pytest.mark.matrix
 def test_kills_lose_no_jobs_and_duplicate_no_leases(
     launcher: Launcher, run_concurrently: Callable[..., list[object]]
 ) -> None:

@@ -110,6 +110,7 @@ def test_local_socket_of_other_server_is_not_used(
     other.stop()
 
 
+@pytest.mark.quick
 @pytest.mark.linux
 def test_local_socket_is_owner_only(served: RestartableServer) -> None:
     assert os.stat(served.local).st_mode & 0o777 == 0o600
@@ -151,6 +152,7 @@ def test_reply_is_cached_until_next_call(served: RestartableServer) -> None:
         assert enqueue(call, "c1") != first
 
 
+@pytest.mark.quick
 def test_frames_of_any_size_arrive_intact(run_concurrently: Callable[..., Any]) -> None:
     sockets = socket.socketpair()
     sender, receiver = map(FramedSocket, sockets)

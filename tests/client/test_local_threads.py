@@ -21,7 +21,7 @@ from telha_queue.wire.frames import FramedSocket
 from tests.client.conftest import ACME, RestartableServer, run_life_cycle
 from tests.conftest import TIMEOUT_SECS
 
-pytestmark = pytest.mark.usefixtures("rpcs_only")
+pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("rpcs_only")]
 
 
 def fail_thread_starts(monkeypatch: pytest.MonkeyPatch, name: str) -> list[threading.Thread]:

@@ -16,7 +16,6 @@ NODE_CLIENT = Path(__file__).with_name("node")
 
 
 @pytest.mark.skipif(shutil.which("npm") is None, reason="needs node and npm")
-@pytest.mark.matrix
 def test_node_client_runs_life_cycle_and_detects_stale_lease(served: RestartableServer, tmp_path: Path) -> None:
     directory = shutil.copytree(NODE_CLIENT, tmp_path / "node")
     quiet = ["--no-audit", "--no-fund", "--no-package-lock", "--prefer-offline", "--loglevel=error"]

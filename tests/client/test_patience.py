@@ -9,6 +9,8 @@ import pytest
 from telha_queue.client import connect_async, greenlets
 from telha_queue.errors import ServerUnreachable
 
+pytestmark = pytest.mark.quick
+
 PATIENCE_SECS = 0.2
 CALLS = 6
 

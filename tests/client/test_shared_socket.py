@@ -218,6 +218,7 @@ def test_interrupted_rpc_has_an_unknown_outcome(
     assert raised.value.outcome == "unknown"
 
 
+@pytest.mark.quick
 def test_silent_server_times_out(client: Any) -> None:
     (connection,) = client._engine._channels._idle
     assert connection.channel.poll_ms == 30_000

@@ -73,6 +73,7 @@ def test_long_path_created_late_then_replaced(tmpfs_path: Path, monkeypatch: pyt
         assert queue.list() == []
 
 
+@pytest.mark.quick
 def test_dead_socket_at_long_path_is_replaced(tmp_path: Path) -> None:
     (tmp_path / LONG).mkdir()
     path = str(tmp_path / LONG / "s")
@@ -82,6 +83,7 @@ def test_dead_socket_at_long_path_is_replaced(tmp_path: Path) -> None:
         assert unix_socket.is_dead_socket(path)
 
 
+@pytest.mark.quick
 def test_unusable_file_name_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match="comma"):
         connect(f"unix:{tmp_path}/a,b")

@@ -58,6 +58,7 @@ def test_waits_resume_after_graceful_restart(
         assert waiting.result(TIMEOUT_SECS).job_id == job.job_id
 
 
+@pytest.mark.quick
 def test_stream_without_credit_does_not_delay_shutdown(server: RestartableServer) -> None:
     for _ in range(3):
         server.queue.enqueue(ACME, "mail")

@@ -197,6 +197,7 @@ def test_stream_rejects_invalid_arguments(connect: Callable[..., Queue], served:
             LeaseStream(connect(), ACME, **{"worker_id": "w", **invalid})
 
 
+@pytest.mark.quick
 def test_token_revoked_during_wait_receives_no_jobs(served: RestartableServer, monkeypatch) -> None:
     tokens = Tokens(served.directory)
     token = tokens.create("bob", [ACME], [Permission.LEASE])

@@ -11,6 +11,8 @@ from telha_queue.facade.wakeup_queue import WakeupQueue
 from tests.client.conftest import ACME
 from tests.conftest import TIMEOUT_SECS
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("address", ["127.0.0.1:0", "unix:telha.sock"])
 @pytest.mark.parametrize("closed", ["leader", "follower"])

@@ -5,8 +5,12 @@ from __future__ import annotations
 import time
 from collections.abc import Callable
 
+import pytest
+
 from telha_queue import Queue, Scope
 from tests.conftest import TIMEOUT_SECS
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 

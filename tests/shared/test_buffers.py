@@ -97,6 +97,7 @@ def test_stalled_client_is_disconnected_only_when_its_room_is_needed(serve, stor
     assert is_hung_up(stalled)
 
 
+@pytest.mark.quick
 def test_batches_wait_for_neither_large_requests_nor_slow_scans(serve, store):
     connect, gate = serve(ROOM_BYTES), Gate(store, "data_scan")
     connect().sock.sendall(request("enqueue", SCOPE.key, job(payload=LARGE), 0)[:-1])

@@ -1,10 +1,10 @@
 """Queue time that is ahead of the system clock, when the owner changes."""
 
+import pytest
+
 from telha_queue import Queue, Scope
-from telha_queue.shared.service import Service
 from tests.conftest import FAST_CONFIG
 from tests.owners import kill_owner
-from tests.shared_engine import open_shared
 
 SCOPE = Scope.named("acme")
 HOUR_US = 3_600_000_000
@@ -19,6 +19,7 @@ def test_step_survives_a_killed_owner_without_the_client_that_made_it(shared_pat
             assert second.enqueue(SCOPE, "mail").created_at >= stepped_us
 
 
+@pytest.mark.quick
 def test_new_owner_catches_up_with_its_client(shared_path):
     with Queue.open(shared_path, FAST_CONFIG, shared=True) as queue:
         kill_owner(shared_path)
@@ -34,18 +35,3 @@ def test_mocked_time_module_does_not_step_a_new_owner(shared_path, monkeypatch):
         kill_owner(shared_path)
         monkeypatch.setattr("time.time_ns", lambda: 0)
         assert queue.enqueue(SCOPE, "mail").created_at < job.created_at + HOUR_US
-
-
-def test_client_that_is_ahead_can_use_an_older_owner(tmpfs_path, monkeypatch):
-    routes, added = Service._routes, ("advance_clock", "advance_to_lead")
-    monkeypatch.setattr(Service, "_routes", lambda self: {k: v for k, v in routes(self).items() if k not in added})
-    with Queue(open_shared(tmpfs_path / "queue", FAST_CONFIG)) as queue:
-        pool = queue._engine._pool
-        pool.owner_instance = b"a previous owner"
-        pool.clock.advance_to(pool.clock() + HOUR_US)
-        pool._discard_idle()
-        assert queue.enqueue(SCOPE, "mail").kind == "mail"
-        assert pool.owner_instance != b"a previous owner"
-        stepped_us = queue.now_us() + HOUR_US
-        queue.reap_expired(stepped_us)
-        assert queue.enqueue(SCOPE, "mail").created_at >= stepped_us

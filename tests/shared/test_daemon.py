@@ -69,7 +69,6 @@ def take_number(number, path):
     return open(number, "rb")
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("reuse", ["sockets", "files"])
 @pytest.mark.parametrize("fork", ["none", "python", "c"])
 def test_daemon_reconnects_and_keeps_its_own_descriptors(shared_path, fork, reuse):
@@ -79,6 +78,7 @@ def test_daemon_reconnects_and_keeps_its_own_descriptors(shared_path, fork, reus
     assert (result.returncode, result.stderr) == (0, "")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("ending", ["close", "collect", "call"])
 def test_socket_leaves_a_reused_number_alone(tmp_path, ending):
     sock = unix_socket()
@@ -95,7 +95,6 @@ def test_socket_leaves_a_reused_number_alone(tmp_path, ending):
         assert file.read() == b""
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("patch", ["gevent.monkey.patch_all", "eventlet.monkey_patch"])
 def test_green_socket_leaves_a_reused_number_alone(patch):
     pytest.importorskip(module := patch.rpartition(".")[0])
@@ -112,6 +111,7 @@ def test_green_socket_leaves_a_reused_number_alone(patch):
     subprocess.run([sys.executable, "-c", program], input=b"", check=True, timeout=TIMEOUT_SECS)
 
 
+@pytest.mark.quick
 def test_descriptor_does_not_close_a_later_one_of_the_same_file(tmp_path):
     first = Descriptor(number := os.open(tmp_path, O_PATH))
     second = Descriptor(number)
@@ -122,6 +122,7 @@ def test_descriptor_does_not_close_a_later_one_of_the_same_file(tmp_path):
     assert not os.path.lexists(f"/dev/fd/{number}")
 
 
+@pytest.mark.quick
 def test_directory_is_reopened_unless_another_has_its_path(tmp_path):
     (path := tmp_path / "queue").mkdir()
     directory = DirectoryHandle(path)

@@ -171,7 +171,6 @@ def lease_tokens(queue, count):
 
 
 @pytest.mark.parametrize("method", ARGUMENTS)
-@pytest.mark.matrix(keep=["enqueue_many", "finish_many"])
 def test_both_paths_give_the_same_replies_and_rows(tmpfs_path, method):
     direct, general = tmpfs_path / "direct", tmpfs_path / "general"
     with Queue.open(direct, CONFIG, ManualClock()) as queue:
@@ -206,6 +205,7 @@ def test_frequent_calls_use_the_owners_clock_and_no_engine_method(tmpfs_path, is
         assert sum(done for key, (done, _) in counter.by_kind().items() if key != SCOPE.key) == 7 * is_counted
 
 
+@pytest.mark.quick
 def test_rejected_completions_are_not_counted(tmpfs_path):
     with connected(tmpfs_path / "queue") as (queue, call):
         (first, second, third), counter = lease_tokens(queue, 3), ThroughputCounter()

@@ -53,7 +53,6 @@ def test_fifty_simultaneous_openers_start_one_owner(shared_path):
     assert {line.split()[2] for line in (shared_path / election.LOG_NAME).read_text().splitlines()} == {f"[{pid}]"}
 
 
-@pytest.mark.matrix
 def test_owner_exits_after_its_last_client(shared_path):
     with Queue.open(shared_path, FAST_CONFIG, shared=True):
         info = describe(shared_path)
@@ -83,14 +82,12 @@ def test_conflict_names_only_the_stated_settings_that_differ(shared_path, monkey
             Queue.open(shared_path, shared=True)
 
 
-@pytest.mark.matrix
 def test_idle_owner_passes_on_no_settings(shared_path):
     Queue.open(shared_path, FAST_CONFIG, shared=True).close()
     with Queue.open(shared_path, shared=True) as queue:
         assert queue.config.durability == "sync"
 
 
-@pytest.mark.matrix
 def test_owner_of_another_installation_is_replaced_once_idle(shared_path, monkeypatch):
     with closing(Launcher(shared_path, FAST_CONFIG)) as old:
         pid = owner_of(old)
@@ -101,7 +98,6 @@ def test_owner_of_another_installation_is_replaced_once_idle(shared_path, monkey
         assert owner_of(new) != pid
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("options", [{"stated": ()}, {"passive": True}], ids=["stated", "passive"])
 def test_command_lets_a_later_client_choose_the_settings(shared_path, options):
     with closing(Launcher(shared_path, None, **options)) as command:
@@ -123,7 +119,6 @@ def test_exclusive_open_succeeds_as_soon_as_the_last_client_has_closed(shared_pa
             Queue.open(shared_path, shared=True)
 
 
-@pytest.mark.matrix
 def test_corruption_reaches_the_opener_and_can_be_recovered(shared_path):
     with Queue.open(shared_path) as queue:
         queue.enqueue(SCOPE, "mail", b"")
@@ -135,6 +130,7 @@ def test_corruption_reaches_the_opener_and_can_be_recovered(shared_path):
         assert queue.recovered is not None
 
 
+@pytest.mark.quick
 def test_unusable_path_is_rejected_before_any_file_is_created(tmp_path):
     with pytest.raises(InvalidPath, match="no queue here"):
         Queue.open(tmp_path, shared=True, create=False)
@@ -145,6 +141,7 @@ def test_unusable_path_is_rejected_before_any_file_is_created(tmp_path):
     assert os.listdir(tmp_path) == ["notes"]
 
 
+@pytest.mark.quick
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root")
 def test_root_creates_no_file_in_the_directory_of_another_user(shared_path):
     shared_path.mkdir()
@@ -154,7 +151,6 @@ def test_root_creates_no_file_in_the_directory_of_another_user(shared_path):
     assert os.listdir(shared_path) == []
 
 
-@pytest.mark.matrix
 def test_client_follows_a_renamed_directory_with_a_long_path(shared_path):
     path = shared_path.with_name("ç, " + "x" * 200)
     with Queue.open(path, FAST_CONFIG, shared=True) as queue:
@@ -165,7 +161,6 @@ def test_client_follows_a_renamed_directory_with_a_long_path(shared_path):
     assert not path.exists()
 
 
-@pytest.mark.matrix
 def test_users_of_a_deleted_queue_do_not_touch_its_replacement(shared_path):
     def files():
         return {path.name: path.is_socket() or path.read_bytes() for path in shared_path.iterdir()}
@@ -191,7 +186,6 @@ def test_users_of_a_deleted_queue_do_not_touch_its_replacement(shared_path):
             assert files() == before
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("name", [election.FILE_NAME, launch.SOCKET_NAME])
 def test_deleted_socket_or_election_file_is_replaced(shared_path, name):
     with Queue.open(shared_path, OTHER_CONFIG, shared=True) as queue:
@@ -202,7 +196,6 @@ def test_deleted_socket_or_election_file_is_replaced(shared_path, name):
         assert describe(shared_path).config == OTHER_CONFIG
 
 
-@pytest.mark.matrix
 def test_snapshot_contains_no_file_of_shared_mode(shared_path, tmp_path):
     with Queue.open(shared_path, FAST_CONFIG, shared=True) as queue:
         job = queue.enqueue(SCOPE, "mail", b"")
@@ -240,7 +233,6 @@ def test_stopped_owner_is_reported_and_close_ends_the_wait(shared_path, monkeypa
             assert isinstance(waiting.exception(TIMEOUT_SECS), StoreClosed)
 
 
-@pytest.mark.matrix
 def test_signal_handler_can_connect_while_its_thread_restarts_the_owner(shared_path, monkeypatch):
     pids, start_detached = [], launch.spawn.start_detached
 
@@ -259,7 +251,6 @@ def test_signal_handler_can_connect_while_its_thread_restarts_the_owner(shared_p
             signal.signal(signal.SIGUSR1, previous)
 
 
-@pytest.mark.matrix
 def test_owner_reaps_for_active_clients_only(shared_path):
     with Queue.open(shared_path, FAST_CONFIG, ManualClock(1_000_000)) as queue:
         job = queue.enqueue(SCOPE, "mail", b"", max_attempts=1)
@@ -272,7 +263,6 @@ def test_owner_reaps_for_active_clients_only(shared_path):
         assert queue.wait(SCOPE, job.job_id, TIMEOUT_SECS).state.name == "DEAD"
 
 
-@pytest.mark.matrix
 def test_lease_that_expired_without_an_owner_can_be_renewed(shared_path):
     with Queue.open(shared_path, FAST_CONFIG, shared=True) as queue:
         for _ in range(2):

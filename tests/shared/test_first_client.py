@@ -71,13 +71,13 @@ os.umask(0)
     assert {path.stat().st_mode & 0o077 for path in shared_path.iterdir()} == {0}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("library", "is_kept"), [("libeatmydata.so", False), ("/usr/lib/libasan.so.8", True)])
 def test_only_a_sanitizer_stays_preloaded(monkeypatch, library, is_kept):
     monkeypatch.setenv("LD_PRELOAD", library)
     assert ("LD_PRELOAD" in spawn.python_command("module")[1]) == is_kept
 
 
-@pytest.mark.matrix(keep=["file-size"])
 @pytest.mark.parametrize(
     "setup", ["resource.setrlimit(resource.RLIMIT_FSIZE, (10**6, 10**6))", "os.nice(19)"], ids=["file-size", "nice"]
 )
@@ -96,6 +96,7 @@ def test_less_restricted_client_replaces_the_owner_once(shared_path, first_clien
             assert (third.counts()[JobState.PENDING], describe(shared_path).pid) == (5, pid)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("owner", "replaces"),
     [({}, False), ({"a": 1, "b": 1}, False), ({"a": 0, "b": 1}, True), ({"a": 0, "b": 2}, False), ({"c": 0}, False)],
@@ -124,7 +125,6 @@ def test_owner_leaves_a_control_group_that_its_clients_have_left(shared_path, tm
         assert BackgroundOwner(None, directory, file)._exit_reason() is None  # alone from the start
 
 
-@pytest.mark.matrix
 def test_snapshot_never_lands_in_the_owners_container(shared_path, tmp_path, first_client):
     (backup := tmp_path / "backup").mkdir()
     container = ["unshare", "--mount", "sh", "-c", 'mount -t tmpfs none "$0" && exec "$@"', backup]
@@ -138,7 +138,6 @@ def test_snapshot_never_lands_in_the_owners_container(shared_path, tmp_path, fir
         assert queue.snapshot(tmp_path / "both").directory == tmp_path / "both"
 
 
-@pytest.mark.matrix
 @pytest.mark.linux(tool="paths above 1023 bytes")
 def test_length_limit_applies_to_the_snapshot_path_as_given(shared_path, tmp_path):
     parent = tmp_path.joinpath(*["x" * 200] * 4)

@@ -3,13 +3,10 @@
 import sys
 from pathlib import Path
 
-import pytest
-
 from telha_queue import Queue, Scope
 from telha_queue.shared import pyinstaller, spawn
 
 
-@pytest.mark.matrix
 def test_owner_starts_through_the_runtime_hook(shared_path, tmp_path, monkeypatch):
     hook = Path(*pyinstaller.hook_dirs(), "rthooks", "pyi_rth_telha_queue.py").read_text()
     (program := tmp_path / "shop").write_text(f"#!{sys.executable}\n{hook}")

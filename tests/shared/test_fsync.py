@@ -15,6 +15,8 @@ from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.polling import wait_until
 from tests.torture.server.shared_frames import SCOPE, dial, frame, serving
 
+pytestmark = pytest.mark.quick
+
 ENQUEUE = ("enqueue", (SCOPE.key, NewJob("kind", b"", 128, None, None, None), 0), None)
 READ = ("now_us", (), None)
 

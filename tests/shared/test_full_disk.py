@@ -39,6 +39,7 @@ def full_disk(path):
         limit_file_size(path, resource.RLIM_INFINITY)
 
 
+@pytest.mark.quick
 def test_unwritten_job_is_not_reported(path):
     with Queue.open(path, shared=True) as queue:
         earlier = queue.enqueue(ACME, "earlier")
@@ -52,7 +53,6 @@ def test_unwritten_job_is_not_reported(path):
         assert queue.list(ACME) == [earlier]
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("is_async", [False, True])
 def test_worker_repeats_an_unwritten_outcome(path, caplog, is_async):
     app, runs = App(path), []

@@ -45,6 +45,7 @@ def run(shared_path):
     return run
 
 
+@pytest.mark.quick
 def test_forked_child_reconnects_and_leaves_the_parent_alone(run):
     program = """
 queue.enqueue(ACME, "parent")
@@ -69,7 +70,6 @@ waiter.join()
     assert run(program) == ["0", "completed", "child", "True", "1", "0", "awaited"]
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("fork", ["os.fork", "ctypes.PyDLL(None).fork"])
 def test_parent_and_children_get_their_own_replies(run, fork):
     program = f"""
@@ -84,7 +84,6 @@ if not is_child:
     assert run(program) == ["0", "800"]
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("threads", ["threads", "gevent"])
 def test_signal_handler_can_raise_call_and_close(run, threads):
     if threads == "gevent":
@@ -109,7 +108,6 @@ for handler in handlers:
         assert run(program) == ["BrokenPipeError", *expected]
 
 
-@pytest.mark.matrix
 def test_exit_without_close_is_silent(run, shared_path):
     program = """
 from contextlib import suppress
@@ -131,7 +129,6 @@ queue.wait(ACME, queue.enqueue(ACME, "x").job_id, 600)
         assert queue.counts()[JobState.COMPLETED] == 1
 
 
-@pytest.mark.matrix
 def test_green_threads_share_few_connections_and_survive_a_killed_owner(run):
     pytest.importorskip("gevent")
     program = """

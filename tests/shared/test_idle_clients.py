@@ -113,6 +113,7 @@ def test_wake_ends_only_the_waits_of_its_process(clients, pid):
     clients.assert_only_woken(pid)
 
 
+@pytest.mark.quick
 def test_wake_applies_to_earlier_tickets_only(clients, clock):
     channel = clients.connect()
     clock.advance(secs=1)
@@ -124,6 +125,7 @@ def test_wake_applies_to_earlier_tickets_only(clients, clock):
     wait_until(clients.blocked)
 
 
+@pytest.mark.quick
 def test_wait_cancelled_before_it_begins_does_not_block(clients):
     clients.add(1)
     wakeups, waiter = clients.waits._wakeups, wakeup_queue.Waiter()

@@ -33,12 +33,12 @@ class LossyChannel:
         return reply
 
 
+@pytest.mark.quick
 def test_every_writing_method_is_covered():
     assert {name for name, method in METHODS.items() if method.writes} <= CALLS.keys() | WITHOUT_RECEIPT
 
 
 @pytest.mark.parametrize("name", CALLS)
-@pytest.mark.matrix(keep=["complete_and_lease", "constrained"])
 def test_call_takes_effect_once(shared_path, monkeypatch, name):
     jobs, connect = None, Launcher.connect
     attempts: list[object] = []

@@ -9,6 +9,8 @@ import pytest
 
 from telha_queue._internal import platform
 
+pytestmark = pytest.mark.quick
+
 F_GETPATH, F_OFD_SETLK, F_OFD_GETLK = 50, 90, 92  # <sys/fcntl.h>
 F_RDLCK, F_WRLCK = 1, 3
 SOL_LOCAL, LOCAL_PEERCRED, LOCAL_PEERPID = 0, 1, 2  # <sys/un.h>

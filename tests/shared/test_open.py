@@ -62,7 +62,6 @@ def test_second_opener_sees_settings_names_and_time_of_the_first(queue, shared_p
         assert other.enqueue(ACME, "x", delay_secs=60).not_before >= tomorrow_us + 60_000_000
 
 
-@pytest.mark.matrix
 def test_paths_are_relative_to_the_caller(shared_path, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     with Queue.open(shared_path.name, FAST_CONFIG, shared=True) as queue:
@@ -81,6 +80,7 @@ def test_paths_are_relative_to_the_caller(shared_path, tmp_path, monkeypatch):
         assert [job.kind for job in restored.list()] == ["x"]
 
 
+@pytest.mark.quick
 def test_leases_and_waits_survive_a_killed_owner(queue, shared_path):
     queue.enqueue(ACME, "first")
     lease = queue.lease_next(ACME, worker_id="w")
@@ -97,7 +97,6 @@ def test_leases_and_waits_survive_a_killed_owner(queue, shared_path):
         assert leased.result(TIMEOUT_SECS).kind == "second"
 
 
-@pytest.mark.matrix
 def test_ticket_of_a_dead_owner_is_stale(queue, shared_path):
     ticket = queue.ready_ticket(ACME)
     queue.enqueue(ACME, "x")
@@ -107,7 +106,6 @@ def test_ticket_of_a_dead_owner_is_stale(queue, shared_path):
         threads.submit(queue.wait_ready, ACME, None, ticket, 600).result(TIMEOUT_SECS)
 
 
-@pytest.mark.matrix
 def test_settings_follow_a_server_that_takes_over(shared_path):
     config = FAST_CONFIG.replace(lease_ttl_secs=7)
     with Queue.open(shared_path, shared=True) as queue, take_over(shared_path, config) as served:
@@ -121,7 +119,6 @@ def test_settings_follow_a_server_that_takes_over(shared_path):
             service.close()
 
 
-@pytest.mark.matrix
 def test_threads_lose_and_repeat_nothing_while_owners_are_killed(queue, shared_path):
     progress, stop = threading.Semaphore(0), threading.Event()
 
@@ -149,7 +146,6 @@ def test_threads_lose_and_repeat_nothing_while_owners_are_killed(queue, shared_p
     assert queue.counts() == dict.fromkeys(JobState, 0) | {JobState.COMPLETED: completed}
 
 
-@pytest.mark.matrix
 def test_largest_payload(shared_path):
     payload = bytes(range(256)) * 2**18
     with Queue.open(shared_path, FAST_CONFIG.replace(max_payload_bytes=len(payload)), shared=True) as queue:
@@ -180,7 +176,6 @@ def test_hung_owner_is_reported(queue, shared_path, monkeypatch):
         queue.counts()
 
 
-@pytest.mark.matrix
 def test_settings_larger_than_the_socket_buffer_reach_a_new_owner(shared_path):
     config = FAST_CONFIG.replace(backoff_base_secs_by_kind={f"{n:0100}": 3 for n in range(5000)})
     with Queue.open(shared_path, config, shared=True), Queue.open(shared_path, shared=True) as other:

@@ -65,6 +65,7 @@ def test_owner_inherits_nothing_from_the_application(shared_path, tmp_path, monk
         assert not int(status["SigBlk"], 16) & 1 << (signal.SIGQUIT - 1)
 
 
+@pytest.mark.quick
 def test_starting_owner_is_never_in_the_application_process_group(tmp_path, monkeypatch):
     try:
         spawn.wait(os.posix_spawnp("true", ["true"], {}, setsid=True))
@@ -77,7 +78,6 @@ def test_starting_owner_is_never_in_the_application_process_group(tmp_path, monk
     assert int((tmp_path / "output").read_text()) == pid
 
 
-@pytest.mark.matrix
 def test_signalled_owner_exits_with_its_last_client(shared_path):
     with Queue.open(shared_path, FAST_CONFIG, shared=True) as queue:
         [pid] = owner_pids(shared_path)
@@ -105,7 +105,6 @@ def test_signalled_owner_hands_over_and_no_call_or_lease_is_lost(shared_path):
     assert "exiting: received a stop signal" in (shared_path / LOG_NAME).read_text()
 
 
-@pytest.mark.matrix
 def test_slow_call_does_not_delay_the_handover_and_is_resent(shared_path, tmp_path, monkeypatch):
     (script := tmp_path / "hanging.py").write_text(HANGING_OWNER.format(bootstrap=spawn.BOOTSTRAP))
     with monkeypatch.context() as patch:
@@ -123,7 +122,6 @@ def test_slow_call_does_not_delay_the_handover_and_is_resent(shared_path, tmp_pa
         assert queue.counts()[JobState.PENDING] == 1
 
 
-@pytest.mark.matrix
 def test_log_is_rotated(shared_path):
     Queue.open(shared_path, FAST_CONFIG).close()
     (shared_path / LOG_NAME).write_bytes(old := b"x" * (MAX_LOG_BYTES + 1))
@@ -155,7 +153,6 @@ def test_output_of_an_owner_that_cannot_start_is_reported(shared_path, tmp_path,
     ],
     ids=["signal", "exit", "exception"],
 )
-@pytest.mark.matrix(keep=["exit"])
 def test_death_of_a_starting_owner_is_explained(shared_path, tmp_path, monkeypatch, failure, message):
     (script := tmp_path / "dying.py").write_text(DYING_OWNER.format(bootstrap=spawn.BOOTSTRAP, failure=failure))
     monkeypatch.setattr(spawn, "BOOTSTRAP", str(script))
@@ -164,6 +161,7 @@ def test_death_of_a_starting_owner_is_explained(shared_path, tmp_path, monkeypat
         Queue.open(shared_path, FAST_CONFIG, shared=True)
 
 
+@pytest.mark.quick
 def test_owner_makes_no_call_that_would_change_nothing(monkeypatch):
     attempts = []
     monkeypatch.setattr(inheritance, "_attempt", lambda function, *arguments: attempts.append(function))
@@ -180,7 +178,6 @@ def test_owner_makes_no_call_that_would_change_nothing(monkeypatch):
     assert attempts == []
 
 
-@pytest.mark.matrix
 @pytest.mark.linux
 def test_client_that_adopts_orphans_accumulates_no_zombies(shared_path):
     program = """if True:
@@ -199,7 +196,6 @@ def test_client_that_adopts_orphans_accumulates_no_zombies(shared_path):
     subprocess.run([sys.executable, "-c", program, shared_path], check=True, timeout=TIMEOUT_SECS)
 
 
-@pytest.mark.matrix
 def test_owner_that_dies_before_reading_its_request_is_explained(shared_path, tmp_path, monkeypatch):
     (tmp_path / "broken.py").write_text("raise SystemExit('no luck')")
     monkeypatch.setattr(spawn, "BOOTSTRAP", str(tmp_path / "broken.py"))

@@ -2,14 +2,12 @@
 
 import os
 import signal
-from contextlib import closing
 
 import pytest
 
 from telha_queue import Queue, Scope
 from telha_queue.engines.rules import settings as rules
-from telha_queue.errors import ConfigError, UnsupportedByEngine
-from telha_queue.shared import service
+from telha_queue.errors import ConfigError
 from telha_queue.shared.launch import describe
 from telha_queue.shared.owner import take_over
 from tests.conftest import FAST_CONFIG
@@ -17,6 +15,7 @@ from tests.conftest import FAST_CONFIG
 ACME = Scope.named("acme")
 
 
+@pytest.mark.quick
 def test_clients_follow_a_stored_value_and_are_not_rejected_for_it(shared_path, monkeypatch, caplog):
     monkeypatch.setattr(rules, "REFRESH_SECS", 0)
     with Queue.open(shared_path, FAST_CONFIG, shared=True) as first:
@@ -32,7 +31,6 @@ def test_clients_follow_a_stored_value_and_are_not_rejected_for_it(shared_path, 
             Queue.open(shared_path, FAST_CONFIG.replace(max_attempts=3, max_crashes=2), shared=True)
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("has_owner", [True, False])
 @pytest.mark.parametrize("open_queue", [take_over, lambda path, config: Queue.open(path, config, shared=True)])
 def test_an_overridden_mismatch_is_accepted_with_or_without_an_owner(shared_path, has_owner, open_queue):
@@ -43,16 +41,3 @@ def test_an_overridden_mismatch_is_accepted_with_or_without_an_owner(shared_path
         with open_queue(shared_path, FAST_CONFIG.replace(max_attempts=3)) as other:
             assert other.config.max_attempts == 9
         assert first.settings()["max_attempts"].value == 9
-
-
-def test_an_older_owner_refuses_only_the_new_calls(shared_path, monkeypatch):
-    methods = {name: method for name, method in service.METHODS.items() if name not in ("configure", "settings")}
-    monkeypatch.setattr(service, "METHODS", methods)
-    monkeypatch.setattr(rules, "REFRESH_SECS", 0)
-    with Queue.open(shared_path, FAST_CONFIG) as owner, closing(service.Service(owner, shared_path)) as listener:
-        listener.open()
-        with Queue.open(shared_path, shared=True) as client:
-            client.enqueue(ACME, "mail")
-            assert client.lease_next(ACME, worker_id="w") is not None
-            with pytest.raises(UnsupportedByEngine, match="restart it with this version"):
-                client.configure(max_attempts=9)

@@ -29,8 +29,7 @@ def bulk_reads(monkeypatch):
 
 
 @pytest.fixture
-def client(owner, tmpfs_path, monkeypatch, request):
-    monkeypatch.setattr(service, "REVISION", getattr(request, "param", service.REVISION))
+def client(owner, tmpfs_path):
     with serving(owner, tmpfs_path / "queue", role="server"), Queue.open(tmpfs_path / "queue", shared=True) as queue:
         yield queue
 
@@ -57,6 +56,7 @@ def test_payloads_beyond_the_limit_are_loaded_on_access(owner, client):
     assert [lease.payload for lease in leases] == payloads
 
 
+@pytest.mark.quick
 def test_unreadable_payload_affects_only_its_job(owner, client):
     def load(job_id):
         payload = type(owner._engine).load_payload(owner._engine, job_id)
@@ -75,13 +75,6 @@ def test_failed_load_loses_no_lease(client, bulk_reads):
     bulk_reads.side_effect = StorageError("unavailable")
     leases, payloads = refill(client, [5000, 6000])
     assert [lease.payload for lease in leases] == payloads
-
-
-@pytest.mark.parametrize("client", [1], indirect=True)
-def test_older_owner_is_asked_for_each_payload(client, bulk_reads):
-    leases, payloads = refill(client, [5000, 6000])
-    assert [lease.payload for lease in leases] == payloads
-    assert not bulk_reads.called
 
 
 def test_concurrent_large_frames_stay_separate(client):

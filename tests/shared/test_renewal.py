@@ -63,7 +63,6 @@ def aliases_of(directory):
     return aliases
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("name", ["queue", "d" * 200], ids=["short", "deep"])
 def test_process_that_holds_the_gil_renews_and_replaces_a_dead_owner(shared_path, name):
     shared_path = shared_path.with_name(name)
@@ -80,7 +79,6 @@ def test_process_that_holds_the_gil_renews_and_replaces_a_dead_owner(shared_path
         assert aliases_of(shared_path) == []
 
 
-@pytest.mark.matrix(keep=["stopped"])
 @pytest.mark.parametrize("number", [signal.SIGSTOP, signal.SIGKILL], ids=["stopped", "killed"])
 def test_process_that_does_not_run_loses_its_lease(shared_path, number):
     with Queue.open(shared_path, QueueConfig(durability="os"), shared=True) as queue:
@@ -94,7 +92,6 @@ def test_process_that_does_not_run_loses_its_lease(shared_path, number):
         assert queue.find(job.job_id).crashes == 1
 
 
-@pytest.mark.matrix
 def test_each_lease_of_a_full_batch_gets_its_own_result(shared_path):
     with Queue.open(shared_path, NEVER_REAPED, shared=True) as queue:
         queue.enqueue_many(ACME, [JobSpec("x")] * 1000)
@@ -108,7 +105,6 @@ def test_each_lease_of_a_full_batch_gets_its_own_result(shared_path):
         assert {index: hold.over for index, hold in enumerate(holds) if hold.over} == {0: "ended", 500: "lost"}
 
 
-@pytest.mark.matrix
 def test_stopped_owner_blocks_neither_timeouts_nor_later_renewals(shared_path):
     with Queue.open(shared_path, NEVER_REAPED, shared=True) as queue:
         queue.enqueue_many(ACME, [JobSpec("x")] * 2)
@@ -125,6 +121,7 @@ def test_stopped_owner_blocks_neither_timeouts_nor_later_renewals(shared_path):
         assert (kept.over, timed[0].over) == (None, "timeout")
 
 
+@pytest.mark.quick
 def test_malformed_request_renews_nothing(tmp_path):
     with Queue.open(tmp_path / "queue", NEVER_REAPED) as queue:
         queue.enqueue(ACME, "x")

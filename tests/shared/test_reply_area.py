@@ -17,7 +17,6 @@ import pytest
 from telha_queue import App, JobSpec, Queue, QueueConfig, connect
 from telha_queue.errors import InvalidArgument
 from telha_queue.server import Server, ServerSettings
-from telha_queue.shared import service
 from telha_queue.shared.owner import take_over
 from telha_queue.shared.payloads import Preloader
 from telha_queue.shared.protocol import Channel, decode, encode
@@ -105,11 +104,13 @@ def test_payloads_arrive_and_outlive_the_next_reply(client, mapped, sizes):
     assert mapped() == (1, 1)
 
 
+@pytest.mark.quick
 def test_small_replies_need_no_area(client, mapped):
     assert_preloaded(client, [5000, 6000])
     assert mapped() == (0, 0)
 
 
+@pytest.mark.quick
 def test_area_keeps_no_descriptor_and_ends_with_its_connection(client, mapped):
     descriptors = len(os.listdir("/proc/self/fd"))
     assert_preloaded(client, [LARGE])
@@ -118,6 +119,7 @@ def test_area_keeps_no_descriptor_and_ends_with_its_connection(client, mapped):
     wait_until(lambda: mapped() == (0, 0))
 
 
+@pytest.mark.quick
 def test_client_can_neither_change_its_area_nor_see_other_payloads(served, path):
     job_ids, payloads = stored(served, LARGE, 2 * LARGE)
     with (
@@ -177,27 +179,6 @@ def test_client_that_lost_the_descriptor_uses_the_socket_until_the_owner_changes
             preloader.load([job], AREA_BYTES, instance)
     assert loaded_payloads(client, jobs) == payloads
     assert methods == ["map_payloads", "load_payloads", "load_payloads", "map_payloads", "load_payloads"]
-
-
-def test_older_owner_and_its_successor(owner, path, mapped, monkeypatch):
-    with monkeypatch.context() as patch, ExitStack() as older:
-        patch.delitem(service.METHODS, "map_payloads")
-        older.enter_context(serving(owner, path, role="server"))
-        patch.undo()
-        with Queue.open(path, shared=True) as client:
-            assert_preloaded(client, [LARGE])
-            assert mapped() == (0, 0)
-            for _ in range(2):
-                older.close()
-                older.enter_context(serving(owner, path, role="server"))
-                assert_preloaded(client, [LARGE])
-                assert mapped() == (1, 1)
-
-
-def test_older_client_gets_no_area(served, path, mapped):
-    job_ids, payloads = stored(served, LARGE)
-    with closing(dial(path)) as channel:
-        assert (channel.call("load_payloads", (job_ids,)), mapped()) == (payloads, (0, 0))
 
 
 def test_invalid_request_is_rejected(served, path):

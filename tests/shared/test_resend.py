@@ -14,6 +14,8 @@ from telha_queue.shared import pool
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.shared_engine import open_shared
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 

@@ -82,6 +82,7 @@ class Gate:
         return self.function(*args)
 
 
+@pytest.mark.quick
 def test_values_keep_their_types():
     values = [None, True, -(2**63), 2**64 - 1, 0.5, "é\udc80", b"\0", (1, [2]), {JobState.DEAD: 1}, SCOPE, Path("/a")]
     assert repr(decode(encode(values))) == repr(values)
@@ -99,6 +100,7 @@ def test_large_payload_round_trips_on_the_owners_clock(connect, store):
     assert channel.call("load_payload", (record.job_id.bytes,)) == LARGE
 
 
+@pytest.mark.quick
 def test_request_may_arrive_byte_by_byte(connect):
     channel, other = connect(), connect()
     for byte in request("clients"):
@@ -107,6 +109,7 @@ def test_request_may_arrive_byte_by_byte(connect):
     assert channel.receive() == [os.getpid()]
 
 
+@pytest.mark.quick
 def test_hints_are_validated_and_closing_ends_their_wait(connect, service):
     channel, key = connect(), bytes(8)
     for method, *args in ("send_hint", b"x"), ("send_hint", "text"), ("request_hints", [key, None]):
@@ -138,7 +141,7 @@ def test_invalid_arguments_store_nothing(connect, store):
         ("transact", [], [JobGroup(SCOPE.key, [job()] * 600), JobGroup(bytes(32), [job()] * 600)], [], 0),
         ("transact", [JobUpdate(SCOPE.key, bytes(16), Command(Operation.SETTLE))], [], [], 0),
         ("set_scope_name", SCOPE.key, "another name"),
-        ("pause", None, None, "", 0),
+        ("pause.1", None, None, "", 0, None),
         ("pause.1", SCOPE.key, None, "", 0, -1),
         ("enqueue", SCOPE.key, job(unique=("key", 1, DEBOUNCE)), 0),
         ("set_limit", LimitSpec("llm", None, None, "all", None, None, None, False, None, 5, None), 0),
@@ -183,7 +186,6 @@ def test_malformed_frame_closes_only_its_connection(connect):
         assert bystander.call("failure", ()) is None
 
 
-@pytest.mark.matrix
 def test_mutated_frames(tmpfs_path):
     result = fuzz(tmpfs_path / "fuzzed", 1000, random.Random(1))
     assert result.failures == ()
@@ -211,7 +213,7 @@ def test_stalled_frames_are_dropped_but_idle_connections_stay(monkeypatch, store
 
 def test_slow_call_delays_no_other_and_is_answered_during_close(connect, service, store, tmpfs_path):
     gate, slow, other = Gate(store, "fsck"), connect(), connect()
-    slow.sock.sendall(request("fsck", False))
+    slow.sock.sendall(request("fsck.1", False))
     assert gate.entered.wait(TIMEOUT_SECS)
     other.call("enqueue", (SCOPE.key, job(), 0))
     closer = threading.Thread(target=service.close, args=(TIMEOUT_SECS,))

@@ -11,6 +11,8 @@ from telha_queue.shared import pool
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.shared_engine import open_shared
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("error", [TooBusy("too many open files"), path_error("jobs", errno.EMFILE)])
 def test_lack_of_descriptors_for_the_probe_does_not_fail_the_call(tmp_path, monkeypatch, error):

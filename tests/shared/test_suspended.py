@@ -63,7 +63,6 @@ def hold(shared_path, monkeypatch):
         yield start
 
 
-@pytest.mark.matrix(keep=["command"])
 @pytest.mark.parametrize(
     "locks", ["command", "MUTEX", "OWNER", pytest.param("MUTEX BUSY", marks=pytest.mark.linux)]
 )  # the last is an earlier release's command
@@ -74,14 +73,12 @@ def test_suspended_holder_is_named(shared_path, hold, locks):
             opener(shared_path)
 
 
-@pytest.mark.matrix
 def test_command_that_is_blocked_on_a_pipe_is_named(shared_path, hold):
     pid = hold("command", suspends=False)
     with pytest.raises(ServerUnreachable, match=held_by(rf"process {pid} \S+")):
         Queue.open(shared_path, shared=True)
 
 
-@pytest.mark.matrix
 def test_holder_is_named_instead_of_the_owner_that_waits_for_it(shared_path, hold):
     with closing(Launcher(shared_path, FAST_CONFIG, passive=True)) as monitor:
         monitor.connect().close()
@@ -92,6 +89,7 @@ def test_holder_is_named_instead_of_the_owner_that_waits_for_it(shared_path, hol
                 opener(shared_path)
 
 
+@pytest.mark.quick
 def test_heartbeat_extends_the_wait_and_its_absence_ends_it(shared_path, monkeypatch):
     monkeypatch.setattr(election, "TIMEOUT_SECS", 0)
     monkeypatch.setattr(election, "find_holders", lambda *_: [])
@@ -121,7 +119,6 @@ def test_running_holder_has_a_heartbeat(shared_path, monkeypatch, needs_cpu):
         assert not any(map(other.is_locked, Lock))
 
 
-@pytest.mark.matrix
 def test_finished_command_gives_up_early_on_a_suspended_owner(shared_path, hold, monkeypatch):
     hold("OWNER")
     monkeypatch.setattr(election, "TIMEOUT_SECS", 3600)

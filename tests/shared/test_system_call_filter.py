@@ -47,13 +47,11 @@ def open_under_filter(path, numbers, setup=""):
 
 
 @pytest.mark.parametrize("setup", ["", RESTRICTED], ids=["default", "restricted"])
-@pytest.mark.matrix(keep=["restricted"])
 def test_owner_starts_although_it_may_not_change_its_resources(shared_path, setup):
     run = open_under_filter(shared_path, RESOURCES, setup)
     assert (run.returncode, run.stderr) == (0, "")
 
 
-@pytest.mark.matrix
 def test_filter_that_kills_the_owner_is_named(shared_path):
     assert (
         "it ended with signal SIGSYS (check the system call filter" in open_under_filter(shared_path, [LISTEN]).stderr

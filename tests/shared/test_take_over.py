@@ -74,7 +74,6 @@ def test_server_may_change_only_settings_that_no_client_stated(shared_path, monk
             assert (server.config.durability, server.config.max_attempts) == ("group", 9)
 
 
-@pytest.mark.matrix
 def test_server_overrides_the_settings_of_a_worker_command(shared_path):
     with closing(Launcher(shared_path, FAST_CONFIG.replace(max_attempts=9), stated=["max_attempts"])) as worker:
         worker.connect().close()
@@ -85,6 +84,7 @@ def test_server_overrides_the_settings_of_a_worker_command(shared_path):
     assert not is_in_use(shared_path)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("first", [take_over, Queue.open])
 def test_server_does_not_displace_a_server_or_an_exclusive_opener(shared_path, first):
     with first(shared_path, FAST_CONFIG), pytest.raises(StoreLocked) as locked:
@@ -101,7 +101,6 @@ def test_client_waits_instead_of_starting_a_rival(shared_path, monkeypatch, open
     assert not (shared_path / election.LOG_NAME).exists()
 
 
-@pytest.mark.matrix
 def test_settings_of_an_embedded_server_outlast_it(shared_path):
     with serving(Queue.open(shared_path, FAST_CONFIG), shared_path):
         client = Queue.open(shared_path, shared=True)

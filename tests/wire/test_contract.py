@@ -10,6 +10,8 @@ from grpc_tools import protoc
 
 from telha_queue.wire import messages
 
+pytestmark = pytest.mark.quick
+
 WIRE = messages.FILE.parent
 RELEASED = Path(__file__).with_name("released")
 """Each release's copy of telha_queue/wire/jobs.binpb. Add one when making a release, and never replace one."""

@@ -12,6 +12,8 @@ from telha_queue.errors import JobError
 from telha_queue.wire.status_codes import code_of, details_of, error_of, problem_of
 from tests.checks.pages import page, quoted, table
 
+pytestmark = pytest.mark.quick
+
 JOB_ID = UUID(int=7)
 EXAMPLES = [
     errors.LeaseConflict(JOB_ID, held=3, presented=2, state=1),
@@ -53,7 +55,7 @@ def test_unknown_error_name_decodes_as_job_error():
 def test_status_codes_match_documentation():
     rows = {
         name: quoted(row["status"])
-        for row in table(page("docs/guides/server.md"), "status")
+        for row in table(page("docs/reference/server.md"), "status")
         for name in quoted(row["error"])
     }
     for name, cls in inspect.getmembers(errors, inspect.isclass):
