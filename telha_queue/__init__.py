@@ -31,7 +31,7 @@ from importlib import import_module as _import_module
 from typing import TYPE_CHECKING
 
 try:
-    from telha_queue.facade import aliases as _aliases  # noqa: F401
+    _import_module("telha_queue._internal._codec")
 except ModuleNotFoundError as error:  # usually a clone that shadows the installed package
     error.add_note(
         f"{__path__[0]} is not compiled for this Python: "

@@ -1,7 +1,7 @@
 """Bulk actions: retry, cancel, archive or purge all jobs that match a filter.
 
 Memory use is bounded by one page of reads and one batch of writes. Writes are conditional: a job that changed state
-after it was read is skipped. So is one that a workflow or `on_dead` needs; see `telha_queue.membership`.
+after it was read is skipped. So is one that a workflow, a schedule or `on_dead` needs; see `telha_queue.membership`.
 """
 
 from __future__ import annotations
@@ -15,17 +15,19 @@ from typing import NamedTuple
 from uuid import UUID
 
 from telha_queue._internal.clock import MAX_TIME_US, Clock
-from telha_queue._internal.named_tuples import attribute_only
 from telha_queue.config import MAX_BATCH_JOBS
-from telha_queue.data import STEPS_FAMILY, Data
+from telha_queue.data import Data
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
 from telha_queue.facade import arguments as check
+from telha_queue.facade.batching import batches
 from telha_queue.facade.waiting import sleep_until
+from telha_queue.gathers import GatherReader
 from telha_queue.job import FINISHED_STATES, ID_BYTES, KEY_BYTES, JobRecord, JobRecords, JobState, Outcomes
-from telha_queue.membership import Membership
+from telha_queue.membership import Membership, refuse_unscheduling
 from telha_queue.model import postponed_rows
 from telha_queue.model.transitions import Operation
+from telha_queue.repair import RETRIED, Repair, may_be_child
 from telha_queue.scope import SCOPE_BYTES, Scope, exact_text
 from telha_queue.search import CURSOR as SEARCH_CURSOR
 from telha_queue.search import Candidates, JobFilter, Selection
@@ -36,6 +38,8 @@ MAX_GROUPS = 1000
 MAX_SAMPLE_JOBS = 10
 MAX_PER_SECOND = 1_000_000
 _PAGE_JOBS = 200
+_REPAIRED_JOBS = 200
+"""A retry writes this many children at a time, which leaves room for their ancestors in the same write."""
 _PREVIEWED_JOBS = 10_000
 """A dry run remembers this many jobs as changed, so that it skips the same later jobs as the action would."""
 _KEY = re.compile(f"[0-9a-f]{{{2 * KEY_BYTES}}}", re.ASCII)
@@ -43,7 +47,6 @@ _CURSOR = re.compile(r"(?:(?P<cutoff>[0-9]{1,19})\.)?(?P<place>.*)", re.DOTALL)
 """The first run's bound on `created_at`, and a job's key or position. The cursor of a search has no bound."""
 
 
-@attribute_only(after="first")
 class BulkReport(NamedTuple):
     """The result of a bulk action or a dry run."""
 
@@ -60,12 +63,18 @@ class BulkReport(NamedTuple):
     first: tuple[JobRecord, ...]
     """The first 10 matches, as they were before the action."""
     reasons: Mapping[str, int] = {}
-    """The jobs that were skipped for workflows or `on_dead`, by reason, also in a dry run. Unpacking omits this."""
+    """The jobs skipped as replaced, or for workflows, schedules or `on_dead`, by reason, also in a dry run."""
     uncounted: int = 0
-    """The skipped jobs that `matched` and `refused` omit. Unpacking omits this.
+    """The skipped jobs that `matched` and `refused` omit.
 
     If all matches together reach the limit, these are the jobs in `reasons`; otherwise there are none. A loop can
     therefore stop at the first report whose `matched` is below the limit.
+    """
+    workflows: Mapping[str, int] = {}
+    """For a retry, the workflows above the matched jobs by outcome, also in a dry run. `done` does not count them.
+
+    "retried" are those that had died of these jobs. Those under "dead_children", "cancelled", "own_error", "deferred"
+    and "replaced" stay dead. Those under "gone_on" no longer wait for the jobs, and so will not use their results.
     """
 
 
@@ -144,9 +153,11 @@ class Bulk:
         after: str | None,
         through: str | None = None,
     ) -> None:
+        self._name = action
         self._action = action_of(action)
         states = self._action.states
         self._selection = selection = Selection(which, now_us(), states)
+        selection.includes_shared = action == "retry"  # the other actions would harm another workflow
         if not selection.states:
             selected = "retrying or waiting" if which.state in (None, *states) else which.state
             raise InvalidArgument(f"{action} applies to {' or '.join(map(str, states))} jobs, not {selected} jobs")
@@ -160,21 +171,27 @@ class Bulk:
         self._through = None if through is None else self._read_cursor("through", through)
         self._groups: dict[tuple[Scope, str], int] = {}
         self._first: list[JobRecord] = []
-        self._steps = Data(STEPS_FAMILY, engine)
+        reader = GatherReader.of_engine(engine)
+        self._steps = reader.steps
+        self._matches = partial(selection.matches, reader=reader)
         self._postponed = Data(postponed_rows.JOBS_FAMILY, engine)
         self._refuse = _refusal_rule(action, which)
         self._reasons: Counter[str] = Counter()
         self._previewed: set[bytes] = set()
+        self._batch_keys: set[bytes] = set()
+        self._is_whole = False
+        """Whether the run reaches every job that matches."""
+        self.repair = Repair(reader, self._is_included)
 
-    def run(self, told: str, dry_run: bool, limit: int | None, per_second: float | None) -> BulkReport:
-        """Run the action. `told` is the detail to record in each job's event trail."""
+    def run(self, detail: str, dry_run: bool, limit: int | None, per_second: float | None) -> BulkReport:
+        """Run the action. `detail` is recorded in each job's event trail."""
         max_jobs = MAX_TIME_US if limit is None else check.integer("limit", limit, 1, MAX_TIME_US)
         rate = None if per_second is None else _rate(per_second)
         batch_size = MAX_BATCH_JOBS if rate is None else max(1, min(MAX_BATCH_JOBS, int(rate)))
         matched = done = tried = 0
         due_us = 0
         jobs = self._matching()
-        is_whole = limit is None and self._after is None and self._through is None  # or it may not reach a workflow
+        self._is_whole = limit is None and self._after is None and self._through is None
         # A batch never exceeds the rest of the limit, because the rules assume that its workflows are changed too.
         while size := min(batch_size, max_jobs - (matched - self._reasons.total())):
             batch: JobRecords = []
@@ -185,36 +202,67 @@ class Bulk:
             matched += len(batch)
             if batch and rate is not None and not dry_run:
                 sleep_until(due_us, self._engine, self._now_us)
-            allowed = self._without_refused(batch, is_whole)
+            self._batch_keys = {job.key for job in batch}
+            allowed = self._without_refused(batch)
             if dry_run:
+                if self._name == "retry":
+                    self._take_ancestors(allowed)
+                    self.repair.ancestors_of(allowed)
                 self._previewed.update(job.key for job in allowed[: _PREVIEWED_JOBS - len(self._previewed)])
             elif allowed:
                 now_us = self._now_us()
                 due_us = now_us + round(len(allowed) / (rate or 1) * 1_000_000)
-                done += len(self._action.apply(self._engine, allowed, told, now_us))
+                done += self._apply(allowed, detail, now_us)
                 tried += len(allowed)
             if len(batch) < size:
-                return _fit_to_limit(self._report(matched, done, tried, None), max_jobs)
-        after = f"{self._selection.created_before_us}.{position.hex()}"
+                after = None
+                break
+        else:
+            after = f"{self._selection.created_before_us}.{position.hex()}"
+        if not dry_run:
+            self.repair.look_again(lambda workflows: _retry(self._engine, workflows, detail, self._now_us()))
         return _fit_to_limit(self._report(matched, done, tried, after), max_jobs)
 
-    def _without_refused(self, batch: JobRecords, is_whole: bool) -> JobRecords:
-        """Count and leave out the jobs that a workflow or `on_dead` needs."""
+    def _apply(self, jobs: JobRecords, detail: str, now_us: int) -> int:
+        """Change jobs, and return how many have changed. A retry writes their ancestors with them."""
+        if self._name != "retry":
+            return len(self._action.apply(self._engine, jobs, detail, now_us))
+        done = self._take_ancestors(jobs)
+        size = _REPAIRED_JOBS if any(map(may_be_child, jobs)) else len(jobs)
+        for start in range(0, len(jobs), size):
+            part = jobs[start : start + size]
+            ancestors = self.repair.ancestors_of(part)
+            writes = batches([*ancestors, *part]) if ancestors else [part]
+            changed = {job.job_id for write in writes for job in _retry(self._engine, write, detail, now_us)}
+            self.repair.on_written(job.job_id for job in ancestors if job.job_id not in changed)
+            done += sum(job.job_id in changed for job in part)
+        return done
+
+    def _take_ancestors(self, jobs: JobRecords) -> int:
+        """Report the jobs that an earlier batch has retried as ancestors only as matches. Returns their number."""
+        return sum(self.repair.outcomes.pop(job.job_id, None) == RETRIED for job in jobs)
+
+    def _is_included(self, workflow: JobRecord) -> bool:
+        """Whether this run changes a workflow too."""
+        is_seen = workflow.key in self._batch_keys or workflow.key in self._previewed
+        return is_seen or (self._is_whole and self._includes(workflow))
+
+    def _without_refused(self, batch: JobRecords) -> JobRecords:
+        """Count and leave out the jobs that a workflow, a schedule or `on_dead` needs."""
         if self._refuse is None:
             return batch
-        keys = {job.key for job in batch}
-
-        def is_included(workflow: JobRecord) -> bool:
-            return workflow.key in keys or workflow.key in self._previewed or (is_whole and self._includes(workflow))
-
-        membership = Membership(self._find, self._steps, is_included, self._dependents_of, self._postponed)
+        membership = Membership(self._find, self._steps, self._is_included, self._dependents_of, self._postponed)
         reasons = [self._refuse(membership, job) for job in batch]
+        if self._name == "cancel":
+            now_us = self._now_us()
+            reasons = [reason or refuse_unscheduling(job, now_us) for job, reason in zip(batch, reasons, strict=True)]
         self._reasons.update(filter(None, reasons))
         return [job for job, reason in zip(batch, reasons, strict=True) if reason is None]
 
     def _report(self, matched: int, done: int, tried: int, after: str | None) -> BulkReport:
         refused = tried - done + self._reasons.total()
-        return BulkReport(matched, done, refused, after, self._groups, tuple(self._first), dict(self._reasons))
+        report = BulkReport(matched, done, refused, after, self._groups, tuple(self._first), dict(self._reasons))
+        return report._replace(workflows=self.repair.counts)
 
     def _find(self, job_id: UUID) -> JobRecord:
         """Stays in the filter's scope, which may be the only one that a server's caller may read."""
@@ -229,9 +277,8 @@ class Bulk:
 
     def _includes(self, job: JobRecord) -> bool:
         """Whether the action applies to a job that was looked up, and so has not passed the listing's conditions."""
-        selection = self._selection
-        is_listed = job.is_archived == selection.archived
-        return is_listed and selection.matches(job, self._steps) and self._action.applies_to(job)
+        is_listed = job.is_archived == self._selection.archived
+        return is_listed and self._selection.may_yield(job) and self._matches(job) and self._action.applies_to(job)
 
     def _matching(self) -> Candidates:
         """Yield the matching jobs, each with the position or key from which a later run can resume."""
@@ -243,7 +290,7 @@ class Bulk:
         for position, job in jobs:
             if self._is_past_end(position):
                 return
-            if selection.matches(job, self._steps) and self._action.applies_to(job):
+            if self._matches(job) and self._action.applies_to(job):
                 yield position, job
 
     def _is_past_end(self, position: bytes) -> bool:

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
 
 from telha_queue.job import JobRecord, has_recovered, shown_error
 
-__all__ = ["cause_of"]
+__all__ = ["cause_of", "message_of"]
 
 PLACEHOLDER = "…"
 """Replaces a variable part, and ends a truncated cause."""
@@ -17,8 +16,7 @@ _EXTENSIONS = (
     "|heic|mp[34]|wav|flac|mov|avi|mkv|zip|tar|t?gz|bz2|xz|zst|7z|parquet|dat|bin|tmp"
 )
 """Data file extensions. Other dotted names (modules, hosts, source files) distinguish errors and are preserved."""
-# The patterns are compiled on first use, to keep the import fast. Saved filters hold causes that _VARIABLE_PART alone
-# produced, so it must not change; add to _DETAIL instead.
+# The patterns are compiled on first use, to keep the import fast.
 _VARIABLE_PART = r"""(?xi:
       (?<!\w)(?P<q>['"`])(?![1-5][0-9]{2}\b).*?(?P=q)(?!\w)      # quoted string, unless it starts with an HTTP status
     | \b[a-z][a-z0-9+.-]{0,30}://\S+                             # URL
@@ -97,8 +95,7 @@ def cause_of(job: JobRecord) -> str:
     - the names in Python's own AttributeError, NameError, ImportError and TypeError;
     - the first invalid field of a pydantic model, and the type of its error.
 
-    Other missing keys give "KeyError: <number>" or "KeyError: '…'". A filter may omit the kept details: "KeyError: …"
-    matches every missing key.
+    Other missing keys give "KeyError: <number>" or "KeyError: '…'".
     """
     error = _error_of(job)
     message = headline(error)
@@ -108,29 +105,23 @@ def cause_of(job: JobRecord) -> str:
         return f"lease of {PLACEHOLDER} expired"
     has_names = re.search(_NAMING_ERROR, message[:_MAX_CONTEXT_CHARS])
     pattern = f"{_DETAIL}|{_QUOTED_NAME}|{_VARIABLE_PART}" if has_names else f"{_DETAIL}|{_VARIABLE_PART}"
-    return _cut(_masked(message, pattern, _detail) + _invalid_field(error, message))
+    return _cut(_masked(message, pattern) + _invalid_field(error, message))
 
 
-def has_cause(job: JobRecord, cause: str) -> bool:
-    """Return whether `cause` is the job's cause, or the coarser one without details that a saved filter may hold."""
-    if cause_of(job) == cause:
-        return True
-    message = headline(_error_of(job))
-    # Masking it again would double the time of a search, and most jobs differ before the first placeholder.
-    return bool(message) and (
-        message.startswith(cause.partition(PLACEHOLDER)[0]) and _cut(_masked(message, _VARIABLE_PART, _part)) == cause
-    )
+def message_of(job: JobRecord) -> str:
+    """Return the summary line that `cause_of` masks, cut to 200 characters. `JobFilter.message` matches it."""
+    return _cut(headline(_error_of(job))) or job.dead_reason or ""
 
 
 def _error_of(job: JobRecord) -> str:
     return "" if job.dead_reason and has_recovered(job) else shown_error(job) or ""
 
 
-def _masked(message: str, pattern: str, replacement: Callable[[re.Match[str]], str]) -> str:
+def _masked(message: str, pattern: str) -> str:
     """Read only as much as the result needs. Some patterns look far ahead, so a whole long error would be slow."""
     cause, end = "", 0
     for match in re.finditer(pattern, message):
-        cause += message[end : match.start()] + replacement(match)
+        cause += message[end : match.start()] + _replacement(match)
         end = match.end()
         if len(cause) > MAX_CAUSE_CHARS:
             break
@@ -141,15 +132,8 @@ def _cut(cause: str) -> str:
     return cause if len(cause) <= MAX_CAUSE_CHARS else cause[: MAX_CAUSE_CHARS - 1] + PLACEHOLDER
 
 
-def _part(match: re.Match[str]) -> str:
-    return match["separator"] or match["keep"] or PLACEHOLDER
-
-
-def _detail(match: re.Match[str]) -> str:
-    """Return the replacement for a match of `_DETAIL`, `_QUOTED_NAME` or `_VARIABLE_PART`.
-
-    A masked key or name is never a bare placeholder: `has_cause` would then also match the errors that name one.
-    """
+def _replacement(match: re.Match[str]) -> str:
+    """Return the replacement for a match of `_DETAIL`, `_QUOTED_NAME` or `_VARIABLE_PART`."""
     if kept := match["separator"] or match["code"]:
         return kept
     if match["errno"]:
@@ -158,7 +142,7 @@ def _detail(match: re.Match[str]) -> str:
         return match["key_error"] + ("<number>" if match["key"] is None else f"'{_key(match['key'])}'")
     if match.lastgroup == "name":
         return f"'{PLACEHOLDER}'" if re.search(_NUMBERED_NAME, match["name"]) else match[0]
-    return _part(match)
+    return match["keep"] or PLACEHOLDER
 
 
 def _key(key: str) -> str:

@@ -8,7 +8,6 @@ from collections.abc import Iterable, Mapping
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from telha_queue._internal.named_tuples import attribute_only, field_names, field_values
 from telha_queue._internal.text import DURATION_EXAMPLES, parse_duration, unprintable, unquote
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.scope import exact_text
@@ -55,13 +54,14 @@ MAX_INLINE_BYTES = 4096
 """A larger payload or result is stored outside the record."""
 SCHEDULE_KIND, SIGNAL_KIND, WAKE_KIND = CONTROL_KINDS = "telha.schedule", "telha.signal", "telha.wake"
 """The kinds of the jobs that drive stored schedules and workflows."""
+ADMITTED_HEADER = "telha-admitted"
+"""Exempts a job from `waiting` limits. A workflow sets it on the few jobs without which its tree could never finish."""
 GUARD_KIND = "telha.guard"
 """The kind of the jobs that notice crashes for `on_dead`. Of the engines' rules, only retention knows it."""
 REACTION_HEADER = "telha-reaction"
 """Marks a guard. An application that does not use `on_dead` may have jobs of its own with that kind."""
 
 
-@attribute_only(after="fairness")
 class _Settings(NamedTuple):
     lease_ttl_secs: float = 300
     lease_grace_secs: float = 0
@@ -113,7 +113,7 @@ class QueueConfig(_Settings):
     archive_after_secs: how long after a job finishes the reaper archives it. The default, 0, disables archiving.
     purge_after_secs: how long after a job finishes the reaper deletes it and its data, archived or not. The default,
         0, disables purging. Must exceed `archive_after_secs` if both are set. A job that is still needed stays longer;
-        see "What retention keeps" in docs/guides/operating.md.
+        see "What retention keeps" in docs/reference/storage.md.
     idempotency_secs: how long after enqueue an idempotency key stays valid. With the default, 0, it is valid for as
         long as the job exists.
     fairness: the order of leases across scopes. "priority": by priority and then age, as within a scope. "fair": scopes
@@ -121,7 +121,7 @@ class QueueConfig(_Settings):
     purge_completed_after_secs: how long after a job completes the reaper deletes it, with its result and its keys. At
         most `purge_after_secs` and at least `idempotency_secs`, if those are set. The default, 0, leaves completed jobs
         to `purge_after_secs`, which alone applies to dead jobs, the ticks of periodic tasks and control jobs. A job
-        that is still needed stays longer here too. Unpacking and `_fields` omit this setting.
+        that is still needed stays longer here too.
     """
 
     __slots__ = ()
@@ -143,21 +143,11 @@ class QueueConfig(_Settings):
         @classmethod
         def _make(cls, iterable: Iterable[Any]) -> QueueConfig:
             """Validate in `_make` and `_replace` too, which would otherwise bypass `__new__`."""
-            if isinstance(iterable, _Settings):
-                return cls(*field_values(iterable))
-            if len(values := _without_added_defaults(tuple(iterable))) > len(cls._fields):
-                raise ConfigError(f"a QueueConfig has {len(cls._fields)} positions, not {len(values)}; use keywords")
-            return cls(*values)
-
-        def _replace(self, /, **changes: Any) -> QueueConfig:
-            return self._make(super()._replace(**changes))
-
-        __replace__ = _replace
+            return cls(*iterable)
 
     def __reduce__(self) -> tuple[Any, ...]:
-        values = _without_added_defaults(field_values(self))  # so that release 0.4.0 can load it
         # A MappingProxyType cannot be pickled or copied.
-        return type(self), tuple(dict(value) if isinstance(value, Mapping) else value for value in values)
+        return type(self), tuple(dict(value) if isinstance(value, Mapping) else value for value in self)
 
     @classmethod
     def from_env(cls, environ: Mapping[str, str] | None = None) -> QueueConfig:
@@ -180,14 +170,7 @@ class QueueConfig(_Settings):
         return type(self)(**{**self._asdict(), **changes})
 
 
-SETTING_NAMES = field_names(QueueConfig)
-"""The names of all settings. `QueueConfig._fields` has only those with a position."""
-
-
-def _without_added_defaults(values: tuple[Any, ...]) -> tuple[Any, ...]:
-    """Drop the values of the settings that have no position, if all are the defaults."""
-    positions = len(_Settings._fields)
-    return values[:positions] if values[positions:] == field_values(_Settings())[positions:] else values
+SETTING_NAMES = QueueConfig._fields
 
 
 def _parse(variable: str, field: str, text: str) -> float | str:

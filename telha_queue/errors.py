@@ -98,7 +98,7 @@ class LeaseConflict(JobError):
     `holder` is the worker that has the job now. It is None if the job is not leased, or if the caller may not read it.
     """
 
-    holder: str | None = None  # the default for an error that an earlier release sent or pickled
+    holder: str | None = None  # a server omits it if there is none
 
     def __init__(self, job_id: UUID, *, held: int, presented: int, state: int, holder: str | None = None) -> None:
         if held < presented:  # a restored queue has not seen the leases that the original issued after the snapshot
@@ -148,7 +148,10 @@ class UniqueConflict(JobError):
     """
 
     def __init__(self, job_id: UUID, *, state: int) -> None:
-        super().__init__(f"job {job_id} holds this unique key: it is {_state_name(state)}")
+        super().__init__(
+            f"job {job_id} holds this unique key: it is {_state_name(state)}; "
+            "if it belongs to another task, put each task's name in its keys"
+        )
         self.job_id = job_id
         self.state = state
 
@@ -229,18 +232,7 @@ class ChangesLost(JobError):
 class UnsupportedByEngine(JobError):
     """The queue's storage engine does not support this operation.
 
-    It is also raised for a feature that an older server or owner lacks:
-    - Release 0.1.0 lacks costs, budgets, debouncing, overrides, cooldowns and timed pauses.
-    - A server that predates limits reports none, and lacks groups, weights, the `ready` filter and ready counts. After
-      a downgrade under a connected client, a call may store its jobs without their group before it raises the error.
-    - A server that predates the list of workers lacks `workers`, and a `Worker` runs there unlisted.
-
-    Other features are only slower. Before 0.2.0, `finish_many` takes several writes. Before 0.4.0, a cancellation waits
-    for a heartbeat, and a dead worker's leases for their deadline. Before 0.5.0, `get_by_idempotency_keys` takes one
-    call per key.
-
-    An older client obeys the newer features, but one of 0.1.0 sees a limit without its `cost_rate` and a pause without
-    its end. Its `set_limit` replaces the whole limit, and so removes the `cost_rate`.
+    During a rolling deploy, it is also raised for a new feature until the server or the queue's owner is upgraded.
     """
 
 

@@ -14,13 +14,14 @@ from typing import Literal, NamedTuple
 from uuid import UUID
 
 from telha_queue._internal._codec import JobRecord as JobRecord
-from telha_queue._internal.named_tuples import attribute_only
 from telha_queue.errors import JobError
 from telha_queue.scope import Scope
 
 ID_BYTES = 16
 LAST_ID = b"\xff" * ID_BYTES
 """Greater than every job id."""
+ANY_JOB = LAST_ID
+"""Stands for all jobs in a wait, on an engine with the capability `reads_finished`."""
 POSITION_BYTES = 8 + ID_BYTES
 KEY_BYTES = 58
 """Size of a job key: scope, state, priority, created_at and id."""
@@ -29,7 +30,7 @@ JobRecords = list[JobRecord]  # for classes in which a `list` method shadows the
 Outcomes = list[JobRecord | JobError]
 """The result of a batch operation: a record or an error for each item."""
 KindArgument = str | Iterable[str] | None
-"""A kind filter: a prefix, an `Exact` kind, several of either, or None for all kinds."""
+"""A kind filter: one string, several, or None for all kinds. `Exact` describes what a string matches."""
 
 
 class JobState(IntEnum):
@@ -81,17 +82,14 @@ class JobEvent(NamedTuple):
     last_at: int | None = None
 
 
-@attribute_only(after="group")
 class JobSpec(NamedTuple):
     """One job for `enqueue_many`; the fields are the arguments of `enqueue`.
-
-    `cost` is only an attribute: unpacking and indexing omit it.
 
     When an idempotency key is repeated, the first call's options and dependencies apply. The payload is not compared
     once the job has been coalesced, or has so many events that its trail has dropped some.
 
     `depends_on` takes ids or records, and keeps their order. Duplicates count once, and completed jobs do not block. An
-    unblocked job still waits for its `not_before`. In `enqueue_many(atomic=True)`, `Transaction.enqueue_many` and
+    unblocked job still waits for its `not_before`. In an atomic `enqueue_many`, `Transaction.enqueue_many` and
     `complete(then=...)`, it also takes earlier specs of the same list; a spec that is listed several times stands for
     all its jobs.
     """
@@ -134,9 +132,24 @@ class Failure(NamedTuple):
 
 
 class Exact(str):
-    """A kind filter that matches the kind exactly. A plain string matches as a prefix."""
+    """A kind filter that matches the kind exactly.
+
+    In `list`, `search` and `bulk`, so does a plain string, unless it ends in ":" or ".". In leases, lanes, limits and
+    counts, every plain string is a prefix.
+    """
 
     __slots__ = ()
+
+
+class Prefix(str):
+    """A kind that a gRPC request has declared to be a prefix, however it ends."""
+
+    __slots__ = ()
+
+
+def is_prefix(kind: str) -> bool:
+    """Whether a kind that selects jobs for a listing or an action stands for all the kinds that start with it."""
+    return isinstance(kind, Prefix) or (not isinstance(kind, Exact) and kind.endswith((":", ".")))
 
 
 class DeadJob(NamedTuple):
@@ -178,7 +191,6 @@ class Recovered(NamedTuple):
     """How many of the newest row versions were lost, counted by sequence number. Older ones may be missing too."""
 
 
-@attribute_only(after="on_conflict")
 class Unique(NamedTuple):
     """A uniqueness constraint for `Queue.enqueue` and `JobSpec`: at most one job per scope holds `key`.
 
@@ -188,21 +200,24 @@ class Unique(NamedTuple):
     - a number: for that many seconds from now, regardless of its state.
 
     `on_conflict` sets what happens if another job already holds the key:
-    - "return": store nothing and return that job;
+    - "return": store nothing and return that job, which must be of the same kind;
     - "raise": raise UniqueConflict;
     - "replace": cancel that job and store the new one, atomically;
     - "coalesce": give that job, which must be pending and of the same kind, the new payload, headers and cost;
     - "debounce": coalesce, and postpone that job to the new job's due time, but at most until `max_wait_secs` after it
       was first enqueued.
 
-    "replace" leaves a finished holder unchanged. Coalescing raises UniqueConflict if the kinds differ or the holder is
-    leased, since its worker has the old payload. A coalesced job keeps its position, priority, times and keys. A record
-    that was read earlier may show the new payload, because payloads and results above 4,096 bytes load on access.
+    UniqueConflict is raised if the kinds differ, except by "replace", which leaves a finished holder in its state.
+    Coalescing also raises it if the holder is leased, since its worker has the old payload. A coalesced job keeps its
+    position, priority, times and keys. A record that was read earlier may show the new payload, because payloads and
+    results above 4,096 bytes load on access.
+
+    A job that replaces, coalesces or debounces also supersedes the key's previous job, if that has given up the key by
+    starting or dying. That job gets `replaced_by` and never runs again: it is cancelled if its attempt fails or is
+    released, and a bulk retry skips it. Only a retry by its id brings it back.
 
     A job may also have an idempotency key, and never conflicts with itself. Retrying a dead job reclaims its key; if
     another job holds it, `Queue.retry` raises UniqueConflict and a bulk retry skips the job.
-
-    `max_wait_secs` is only an attribute: unpacking and indexing omit it.
     """
 
     key: str
@@ -226,7 +241,7 @@ class Unique(NamedTuple):
         `max_wait_secs` after the first. An enqueue while the job is running adds a new job.
 
         An enqueue that would expire before it is due raises InvalidArgument. A job that is waiting for a retry takes
-        the new payload, unless a newer job has taken the key. See docs/reference/state-machine.md.
+        the new payload. One that fails after a newer job has taken the key is cancelled instead of retried.
         """
         return cls(key, "leased", "debounce", max_wait_secs)
 
@@ -239,6 +254,9 @@ UNTIL = {"leased": UNTIL_LEASED, "done": UNTIL_DONE}
 # Values of `Unique.on_conflict` in the engine interface.
 RETURN, RAISE, REPLACE, COALESCE, DEBOUNCE = range(5)
 CONFLICTS = {"return": RETURN, "raise": RAISE, "replace": REPLACE, "coalesce": COALESCE, "debounce": DEBOUNCE}
+
+REPLACED_PREFIX = "replaced by "
+"""Followed by the new job's id, this is the stored reason for cancelling a job that was replaced."""
 
 # Stored values of `dependency_policy`, which decides what happens to a job when one of its dependencies dies.
 HOLD, CANCEL, PROCEED = range(3)
@@ -295,6 +313,12 @@ def shown_error(job: JobRecord) -> str | None:
         if reason := next(reasons, None):
             return reason
     return None if job.state == JobState.COMPLETED else job.last_error or None
+
+
+def was_replaced(job: JobRecord) -> bool:
+    """Whether a newer job has superseded this one. Records stored by 0.7.0 and earlier say so only in their trail."""
+    is_cancelled = job.dead_reason == "cancelled"
+    return job.replaced_by is not None or (is_cancelled and (shown_error(job) or "").startswith(REPLACED_PREFIX))
 
 
 def has_recovered(job: JobRecord) -> bool:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import NamedTuple
 from uuid import UUID
 
-from telha_queue._internal.named_tuples import attribute_only
 from telha_queue.scope import Scope
 
 __all__ = ["Limit", "LimitOverride", "LimitUsage", "WaitReason"]
@@ -31,12 +30,8 @@ Rate = tuple[int, float]
 """An amount, and the seconds of the sliding window that admits it."""
 
 
-@attribute_only(after="waiting")
 class Limit(NamedTuple):
-    """A stored limit. The fields are the arguments of `Queue.set_limit`.
-
-    `cost_rate` is only an attribute: unpacking and indexing omit it.
-    """
+    """A stored limit. The fields are the arguments of `Queue.set_limit`."""
 
     name: str
     scope: Scope | None = None
@@ -65,12 +60,8 @@ class LimitOverride(NamedTuple):
     waiting: int | None = None
 
 
-@attribute_only(after="starts")
 class LimitUsage(NamedTuple):
-    """How much of a limit one key is using.
-
-    The fields after `starts` are only attributes: unpacking and indexing omit them.
-    """
+    """How much of a limit one key is using."""
 
     scope: Scope | None
     """Set if the limit is by "group" or "scope"."""

@@ -2,7 +2,8 @@
 
 A job that a step has enqueued names its workflow in its idempotency key, and a control job does so in its payload. An
 action skips such a job only if it would repeat a child's effect, lose a child's outcome, or strand a workflow or its
-clean-up. The guards of `on_dead` and their jobs are protected likewise. Other jobs cost no read.
+clean-up. The guards of `on_dead` and their jobs are protected likewise, and so are the future runs of schedules.
+A retry also skips a job that a newer one has replaced. Other jobs cost no read.
 docs/internals/format.md specifies the rows that are read here.
 """
 
@@ -14,12 +15,13 @@ from contextlib import suppress
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from telha_queue.config import GUARD_KIND, REACTION_HEADER, SIGNAL_KIND, WAKE_KIND
+from telha_queue.config import GUARD_KIND, REACTION_HEADER, SCHEDULE_KIND, SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import Data
 from telha_queue.errors import CorruptRecord, JobNotFound, PermissionDenied, UnsupportedByEngine
-from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, shown_error
+from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, shown_error, was_replaced
 from telha_queue.model.postponed_rows import PostponedKey
 from telha_queue.model.workflow_rows import Place, RowKeys, is_uncollected, place_of, step_fields
+from telha_queue.ticks import is_tick_key
 
 # Why a workflow cancels a child. These texts are stored, so they must not change.
 PARENT_ENDED = "its workflow has ended"
@@ -27,12 +29,15 @@ DEADLINE_PASSED = "it did not complete by its workflow's deadline"
 RACE_LOST = "another child completed first"
 
 # Why jobs are skipped. Each completes "skipped because ...".
+REPLACED = "newer jobs have replaced them"
 SUPERSEDED = "their workflows have replaced or given up on them"
 UNCOLLECTED = "their workflows have not collected their outcomes"
 CLEANS_UP = "they clean up after workflows"
 WAKES = "unfinished workflows need them to wake"
 GUARDS = "unfinished jobs need them for on_dead"
 GUARDED = "no worker has checked them for on_dead yet"
+FUTURE_TICKS = "they are the next runs of periodic tasks"
+SCHEDULES = "they are stored schedules, which you can pause or remove"
 ENQUEUED_AGAIN = "their workflows will enqueue them again"
 ALREADY_ENDED = "they had ended before their workflows were exported"
 
@@ -69,6 +74,14 @@ def is_deferred(job: JobRecord) -> bool:
 def is_guard(job: JobRecord) -> bool:
     """Whether this is a guard of `on_dead`."""
     return job.kind == GUARD_KIND and REACTION_HEADER in job.headers
+
+
+def refuse_unscheduling(job: JobRecord, now_us: int) -> str | None:
+    """Return the reason not to cancel a job that stands for future runs. Nothing would enqueue it again."""
+    if job.kind == SCHEDULE_KIND:
+        return SCHEDULES
+    is_future = not job.lease_generation and (job.not_before or 0) > now_us
+    return FUTURE_TICKS if is_future and is_tick_key(job.idempotency_key or "", job.headers) else None
 
 
 def cancelled_for(job: JobRecord, *reasons: str) -> bool:
@@ -112,6 +125,8 @@ class Membership:
 
     def refuse_retry(self, job: JobRecord) -> str | None:
         """A dead job must not run if another has taken its place, or if its workflow has stopped it for good."""
+        if was_replaced(job):
+            return REPLACED
         if (place := place_of(job)) is None or is_deferred(job):
             return None
         if cancelled_for(job, RACE_LOST):

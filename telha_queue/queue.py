@@ -48,9 +48,8 @@ from telha_queue.engines.interface import (
     unfenced,
 )
 from telha_queue.engines.key_owners import key_owners
-from telha_queue.engines.lease_status import check_leases
-from telha_queue.engines.optional import follows_clock, owns_directory, stores_clock
 from telha_queue.engines.rules import settings as setting_rules
+from telha_queue.erasing import Erasure
 from telha_queue.errors import (
     ConfigError,
     IdempotencyConflict,
@@ -71,6 +70,7 @@ from telha_queue.facade.batch_sizes import separate_batch_sizes
 from telha_queue.facade.full_limits import separate_limits
 from telha_queue.facade.process_settings import ProcessSettings
 from telha_queue.facade.repeated_keys import Holder, adopt_payloads, read_holder, resolve_conflicts
+from telha_queue.facade.running_jobs import require_not_erased
 from telha_queue.facade.throttling import MayHold, throttle
 from telha_queue.facade.waiting import (
     MAX_TICKET,
@@ -81,9 +81,11 @@ from telha_queue.facade.waiting import (
     wait_ready,
     wait_until_finished,
 )
+from telha_queue.gathers import GatherReader
 from telha_queue.job import (
     ID_BYTES,
     LAST_ID,
+    Exact,
     JobRecord,
     JobRecords,
     JobSpec,
@@ -94,6 +96,7 @@ from telha_queue.job import (
     Outcomes,
     ReapReport,
     Recovered,
+    is_prefix,
     position_of,
 )
 from telha_queue.keeper import LeaseKeeper, create_backend
@@ -101,12 +104,14 @@ from telha_queue.limits import MAX_LIMITS, MAX_WEIGHT, Limit, LimitOverride, Lim
 from telha_queue.model.repeats import once_per_job
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.reaper import Reaper
+from telha_queue.repair import Repair
 from telha_queue.reports import (
     MAX_ACTOR_BYTES,
     MAX_PAUSES,
     MAX_WORKERS,
     MAX_WORKERS_PER_SCOPE,
     Changes,
+    EraseReport,
     FsckReport,
     Pause,
     Setting,
@@ -145,8 +150,8 @@ class Queue(QueueBase):
 
     Batch methods take up to 1,000 items, perform one write, and return one outcome per item, in order. An outcome is a
     JobRecord or an error, which is returned instead of raised and does not affect the other items. With `atomic=True`,
-    the first error is raised and nothing is changed. An oversized batch, or an item that should be a lease and is not,
-    always raises.
+    which is the default of `enqueue_many`, the first error is raised and nothing is changed. An oversized batch, or an
+    item that should be a lease and is not, always raises.
 
     Some methods accept `durability="sync"`, which fsyncs before returning even in "group" or "os" mode. If that fsync
     fails, the StorageError's `outcome` is "unknown": the change may be applied but not on disk.
@@ -237,7 +242,7 @@ class Queue(QueueBase):
         from telha_queue.shared.engine import SharedEngine
 
         explicit = setting_rules.explicit_values(launcher.config)  # connecting replaces it with the owner's
-        engine = SharedEngine(launcher)
+        engine = SharedEngine(launcher)  # type: ignore[abstract]  # its forwarded methods are generated
         try:
             queue = cls(engine, launcher.config)
         except BaseException:
@@ -290,18 +295,23 @@ class Queue(QueueBase):
     # Enqueueing (`enqueue` is compiled)
 
     def enqueue_many(
-        self, scope: Scope, jobs: Iterable[JobSpec], *, atomic: bool = False, durability: str | None = None
+        self, scope: Scope, jobs: Iterable[JobSpec], *, atomic: bool = True, durability: str | None = None
     ) -> Outcomes:
-        """Enqueue up to 1,000 jobs and 16 MiB of payload in one write. Returns a JobRecord or an error for each.
+        """Enqueue up to 1,000 jobs and 16 MiB of payload in one write, and return their records.
 
-        Check the outcomes or pass `atomic=True`; otherwise a rejected job goes unnoticed. In an atomic batch,
-        `depends_on` may contain the JobSpecs of earlier jobs. Idempotency and unique keys work as in `enqueue`, and are
-        also compared with earlier jobs in the batch. The spec of an `App`'s task is compared by its decoded arguments.
+        If any job is rejected, its error is raised and no job is stored. `depends_on` may contain the JobSpecs of
+        earlier jobs. With `atomic=False`, it may not; the other jobs are stored, and the list has the error in place
+        of each rejected job's record. A spec whose task has another scope always raises InvalidArgument.
+
+        Idempotency and unique keys work as in `enqueue`, and are also compared with earlier jobs in the batch. The
+        spec of an `App`'s task is compared by its decoded arguments.
         """
         needs_sync = durability is not None and check.requires_sync(durability)
         key = scope_key(scope)
         now_us = self._now_us()
         specs = jobs if type(jobs) is list else check.spec_list("jobs", jobs)
+        check.specs_in_scope(scope, specs)
+        require_not_erased(scope)
         candidates: builtins.list[Any] = new_jobs(
             specs, self._max_payload_bytes, now_us, check.flag("atomic", atomic), exact_now_us=self._exact_now_us
         )
@@ -387,10 +397,11 @@ class Queue(QueueBase):
         """Return the status of up to 16,384 leases, with one call to the server and no write.
 
         A lease is "held", "cancelled" if a cancellation ended it, "lost" if it ended in any other way, or "missing" if
-        its job no longer exists. Raises UnsupportedByEngine if the server or owner is older than 0.4.0.
+        its job no longer exists.
         """
         self._now_us()  # raises StoreForked in a forked child
-        return check_leases(self._engine, check.tokens(leases, MAX_CHECKED_LEASES))
+        tokens = check.tokens(leases, MAX_CHECKED_LEASES)
+        return self._engine.check_leases(tokens) if tokens else []
 
     def keeper(self) -> LeaseKeeper:
         """Create a `LeaseKeeper`, which renews leases in the background. It is closed with the queue.
@@ -540,10 +551,7 @@ class Queue(QueueBase):
         return self._engine.update(lease_token, Command(Operation.RELEASE, delay_us=delay_us), self._now_us())
 
     def reclaim(self, lease: JobRecord | Lease) -> JobRecord:
-        """End the lease of a holder that is known to be dead, exactly as the reaper would at its deadline.
-
-        Raises UnsupportedByEngine if the server or owner is older than 0.4.0.
-        """
+        """End the lease of a holder that is known to be dead, exactly as the reaper would at its deadline."""
         return self._engine.update(token(lease), Command(Operation.RECLAIM), self._now_us())
 
     def throttle(self, lease: JobRecord | Lease, delay_secs: float, *, limit: str | None = None) -> JobRecord:
@@ -551,10 +559,10 @@ class Queue(QueueBase):
 
         The job's key cools down in the limit named `limit`. By default, that is every matching limit with `rate` or
         `cost_rate`, or else every one with `running`. Without such a limit, the job's kind is paused in its scope.
-        Longer cooldowns and pauses are kept. Raises InvalidArgument if the named limit does not apply to the job.
+        If a matching limit is by scope, the limits that tenants share are left out. Longer cooldowns and pauses are
+        kept. Raises InvalidArgument if the named limit does not apply to the job.
 
-        Through a server, cooling down a key that tenants share needs a token for all scopes. A server from before 0.2.0
-        delays only this job.
+        Through a server, cooling down a key that tenants share needs a token for all scopes.
         """
         return self._throttle(lease, check_limit.throttle_us(delay_secs), limit, None)
 
@@ -639,7 +647,8 @@ class Queue(QueueBase):
         `archived=True` lists the archive instead of live jobs. To get the next page, pass the last record or its `key`
         as `after`. A job that changes state between pages may appear twice or be missed.
 
-        `group` selects the jobs of one group. `ready=True` selects the jobs that `ready_count(scope, kinds)` counts.
+        A kind is exact, unless it ends in ":" or ".", which makes it a prefix. `group` selects the jobs of one group.
+        `ready=True` selects the jobs that `ready_count` counts.
 
         `newest=True` orders by `ended_at`, or by `created_at` for an unfinished job, latest first. `since` (inclusive)
         and `until` (exclusive) are timestamps that bound this time, and imply `newest`. `after` must then be a record.
@@ -661,7 +670,7 @@ class Queue(QueueBase):
         return self._engine.list(
             None if scope is None else scope_key(scope),
             check.state(state),
-            kind_filter(kinds),
+            check.kind_selection(kinds),
             check.integer("limit", limit, 1, MAX_LIST),
             check.page_key(after),
             check.flag("archived", archived),
@@ -675,9 +684,9 @@ class Queue(QueueBase):
         One call examines at most 10,000 jobs, so a page can be short or empty although older jobs match. Pass the
         page's `after` to continue, until it is None. The scope, state, `archived`, time range, id prefix and
         idempotency key narrow the jobs that are examined; the other fields are compared with each of them. With
-        `id_prefix` or `idempotency_key`, jobs are ordered by id, highest first.
+        `id_prefix` or `idempotency_key`, jobs are ordered by id, highest first, and with `parent` by step and position.
 
-        With `text` or `cause`, a call also stops after two seconds of CPU time, and with `signal` after two seconds.
+        With `text` or `signal`, a call also stops after two seconds, and with `cause` after two seconds of CPU time.
         Like `list`, it also checks the jobs that finish during the call, which `scanned` does not count.
         """
         return self._search(which, limit, read_cursor(after), MAX_SCANNED_JOBS)
@@ -830,11 +839,16 @@ class Queue(QueueBase):
     def retry(self, scope: Scope, job_id: UUID, *, actor: str = "") -> JobRecord:
         """Make a dead job pending again and reset its attempts. Raises InvalidTransition for any other state.
 
-        An `expires_at` that has already passed is cleared. Raises UniqueConflict if another job now holds the job's
-        unique key. `actor` is recorded in the event trail.
+        A job that died before it was first due gets its due time back; `reschedule` can change that. An `expires_at`
+        that has already passed is cleared. Raises UniqueConflict if another job now holds the job's unique key.
+        `actor` is recorded in the event trail.
+
+        If a workflow has died of this child, and has no other dead child, a second write retries it and its ancestors.
         """
         command = Command(Operation.RETRY, detail=check.optional_audit_detail(actor))
-        return self._engine.update(unfenced(scope_key(scope), check.uuid_bytes(job_id)), command, self._now_us())
+        job = self._engine.update(unfenced(scope_key(scope), check.uuid_bytes(job_id)), command, self._now_us())
+        self._retry_ancestors([job], command.detail)
+        return job
 
     def cancel(self, scope: Scope, job_id: UUID, reason: str = "", *, actor: str = "") -> JobRecord:
         """Immediately mark a pending or leased job dead with the reason "cancelled". `retry` undoes this.
@@ -902,8 +916,11 @@ class Queue(QueueBase):
         a whole id or an idempotency key. A retry skips the losers of `flow.first`, and other children that a workflow
         has replaced or given up on. A cancellation skips the control jobs and deferred jobs of workflows that go on.
         It skips all other deferred jobs too, unless the filter has only a scope and a state.
+        It also skips stored schedules, and the ticks of periodic tasks that are not due yet.
         A purge skips children whose outcomes a remaining workflow has not collected, and failed jobs whose `on_dead`
         guards have not run. None of these count against `limit`.
+
+        A retry also retries the workflows that have died of the matched children; see `BulkReport.workflows`.
 
         Jobs are changed in atomic batches of up to 1,000; jobs enqueued meanwhile are ignored. If an error interrupts
         the call, earlier batches stay applied and repeating the call processes the rest.
@@ -920,7 +937,10 @@ class Queue(QueueBase):
         self._now_us_for(which)  # brings a client's estimate up to date, once
         check.flag("dry_run", dry_run)
         bulk = Bulk(self._engine, self._now_us, action, which, after, through)
-        return bulk.run(check.audit_detail(actor, reason), dry_run, limit, per_second)
+        report = bulk.run(check.audit_detail(actor, reason), dry_run, limit, per_second)
+        if not dry_run:
+            bulk.repair.start_counters(self.enqueue_many)
+        return report
 
     def operate_many(self, action: str, jobs: Iterable[JobRecord], *, actor: str = "", reason: str = "") -> JobRecords:
         """Apply a `bulk` action to up to 1,000 previously read jobs in one write, and return the changed jobs.
@@ -934,7 +954,10 @@ class Queue(QueueBase):
                 raise InvalidType(f"each job must be a JobRecord, not {type(job).__name__}")
             by_key[job.key] = job
         detail = check.optional_audit_detail(actor, reason)
-        return action_of(action).apply(self._engine, [*by_key.values()], detail, now_us)
+        changed = action_of(action).apply(self._engine, [*by_key.values()], detail, now_us)
+        if action == "retry":
+            self._retry_ancestors(changed, detail)
+        return changed
 
     def pause(
         self,
@@ -951,10 +974,14 @@ class Queue(QueueBase):
         again can only lengthen it. `actor` (up to 128 bytes) is stored with the pause. Raises InvalidArgument if 4,096
         pauses already exist.
 
-        A job that several pauses cover waits for all of them. A pause that matches no job, such as one of a prefix, is
-        stored anyway; `telha pause` warns about it.
+        A job that several pauses cover waits for all of them. You can pause a kind that has no job yet. A pause cannot
+        cover a prefix, so a kind that ends in ":" or "." raises InvalidArgument, unless a job has exactly that kind.
         """
         key = check.pause_target(scope, kind)
+        if kind is not None and is_prefix(kind) and not any(self.counts(scope, Exact(kind)).values()):
+            raise InvalidArgument(
+                f"kind {kind!r} is a prefix, but a pause needs a whole kind; pause each kind, or the scope"
+            )
         actor = actor if type(actor) is str and not actor else check.name("actor", actor, MAX_ACTOR_BYTES)
         now_us = self._now_us() if duration_secs is None else self._exact_now_us()
         until_us = None if duration_secs is None else _end_us("duration_secs", duration_secs, now_us)
@@ -1160,8 +1187,7 @@ class Queue(QueueBase):
         survives restarts, and every process uses it within seconds in place of its own. An argument of a single call or
         job, such as `max_attempts`, still takes precedence. See docs/reference/configuration.md.
 
-        Raises ConfigError if a name or value is invalid or conflicts with another stored value, and UnsupportedByEngine
-        if the server or the owner of a shared queue is an older release.
+        Raises ConfigError if a name or value is invalid or conflicts with another stored value.
         """
         values = setting_rules.validate(settings)
         self._now_us()  # raises StoreForked in a forked child
@@ -1180,8 +1206,7 @@ class Queue(QueueBase):
         """Return the live workers, busy or idle, sorted by id. With a scope, return those that can lease from it.
 
         A worker is listed until it withdraws, or for 30 seconds after its last announcement. A program that leases jobs
-        without `Worker` is listed only if it calls `announce_worker`. Reads no job. Raises UnsupportedByEngine if the
-        server or the owner of a shared queue is an older release.
+        without `Worker` is listed only if it calls `announce_worker`. Reads no job.
         """
         workers = self._engine.workers(None if scope is None else scope_key(scope), self._now_us())
         decoded = (separate_batch_sizes(separate_limits(each)) for each in workers)
@@ -1236,7 +1261,8 @@ class Queue(QueueBase):
             return reaper
 
     def _new_reaper(self, interval_secs: float) -> Reaper:
-        if owns_directory(engine := self._engine):  # only it can report the progress of retention
+        if self._engine.capabilities.single_owner:  # only it can report the progress of retention
+            engine: Any = self._engine
             is_behind, idle_secs = engine.is_retention_behind, engine.retention_idle_secs
             return Reaper(self, interval_secs, is_behind=is_behind, idle_secs=idle_secs)
         return Reaper(self, interval_secs)
@@ -1259,8 +1285,7 @@ class Queue(QueueBase):
     def _exact_now_us(self) -> int:
         """Return the time to count a duration from. A client asks for it, because its own may have missed a step."""
         self._now_us()  # raises StoreForked in a forked child
-        if follows_clock(self._engine):
-            self._engine.sync_clock()
+        self._engine.sync_clock()
         return self._now_us()
 
     def _now_us_for(self, which: JobFilter) -> int:
@@ -1272,8 +1297,7 @@ class Queue(QueueBase):
         now_us = self._now_us()
         if (at_us := check.timestamp_us("now_us", at_us, now_us)) <= now_us:
             return now_us
-        if stores_clock(self._engine):
-            self._engine.save_clock(at_us)  # first, so that no thread uses a time that a crash could undo
+        self._engine.save_clock(at_us)  # first, so that no thread uses a time that a crash could undo
         return self._now_us.advance_to(at_us)
 
     def archive(self, scope: Scope, job_ids: Iterable[UUID], *, actor: str = "") -> Outcomes:
@@ -1295,6 +1319,31 @@ class Queue(QueueBase):
         deletion, but a payload or result that was stored in a separate row can no longer be read from it.
         """
         return once_per_job(self._engine, self._engine.purge_many, scope_key(scope), check.job_ids(job_ids))
+
+    def erase(self, scope: Scope, *, dry_run: bool = False) -> EraseReport:
+        """Permanently delete a scope's jobs, archive, steps, output, stored schedules, settings and name.
+
+        Returns what the scope had. `dry_run` only counts. Running jobs lose their leases, so nothing that they write
+        under those is stored, and those of an `App` can no longer enqueue its tasks into the scope. If there are any,
+        the call waits two seconds for their workers to notice. Stop the other programs that enqueue into the scope
+        first, because a new job creates it again.
+
+        The scope is paused meanwhile. If the call is interrupted, repeat it. In a directory, it rewrites every file,
+        which needs free space and takes time in proportion to the whole queue. docs/guides/managing-jobs.md lists what
+        remains, such as snapshots. Raises TooBusy if jobs keep arriving.
+        """
+        key, dry_run = scope_key(scope), check.flag("dry_run", dry_run)
+        self._now_us()  # raises StoreForked in a forked child
+        if self._engine.capabilities.erases:
+            report = self._engine.erase(key, dry_run)
+        else:
+            erasure = Erasure(self._engine, self._now_us, key)
+            report = erasure.preview()
+            if not dry_run:
+                erasure.run()
+        if not dry_run:
+            self._named_scopes.discard(key)
+        return report
 
     def archived_estimate(self) -> int:
         """Return the approximate number of archived jobs. On disk this is RocksDB's estimate and needs no scan."""
@@ -1383,6 +1432,14 @@ class Queue(QueueBase):
             tx.enqueue_many(lease.scope, then)
         return tx.jobs
 
+    def _retry_ancestors(self, jobs: JobRecords, detail: str | None) -> None:
+        def retry(workflows: JobRecords) -> JobRecords:
+            return self._engine.operate_many(workflows, Operation.RETRY, detail, self._now_us())
+
+        repair = Repair(GatherReader.of_engine(self._engine))
+        repair.ascend(jobs, retry)
+        repair.start_counters(self.enqueue_many)
+
     def _search(self, which: JobFilter, limit: int, before: bytes | None, max_scanned: float) -> SearchPage:
         selection = Selection(which, self._now_us_for(which))
         return selection.page(self._engine, check.integer("limit", limit, 1, MAX_LIST), before, max_scanned)
@@ -1456,6 +1513,7 @@ class Queue(QueueBase):
 
     def _commit(self, work: WriteSet, needs_sync: bool) -> TransactionResult:
         for scope in work.groups:
+            require_not_erased(scope)
             if scope.key not in self._named_scopes and scope.name is not None:
                 self._store_scope_name(scope.key, scope.name)
         groups, debounced, now_us = [], [], self._now_us()
@@ -1484,8 +1542,6 @@ class Queue(QueueBase):
         return read_holder(self, scope, key)
 
     def _start_settings(self, engine: Engine) -> None:
-        if not hasattr(engine, "settings"):  # an application's own engine
-            return
         if engine.capabilities.remote:  # its greeting had the settings
             self._refresh_time = time.monotonic() + setting_rules.REFRESH_SECS
             return
@@ -1505,7 +1561,7 @@ class Queue(QueueBase):
             self._read_settings(is_worker=True)
         except ServerUnreachable:  # the lease would wait as long again
             raise
-        except JobError as error:  # for example, an older server
+        except JobError as error:  # the lease can go on with the last known values
             _settings_log.debug("could not read the settings: %s", error)
 
     def _read_settings(self, is_worker: bool = False) -> dict[str, Setting]:

@@ -8,7 +8,6 @@ from pathlib import Path
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from telha_queue._internal.named_tuples import attribute_only
 from telha_queue.config import MAX_KINDS
 from telha_queue.job import Exact, JobState
 from telha_queue.scope import Scope
@@ -148,6 +147,21 @@ class FsckReport(NamedTuple):
         return self.found == self.repaired and not self.is_partial
 
 
+class EraseReport(NamedTuple):
+    """What a scope had when `Queue.erase` began."""
+
+    jobs: int
+    """Jobs in every state, without the archived ones."""
+    running: int
+    """The leased jobs among `jobs`."""
+    schedules: int
+    """The stored schedules among `jobs`."""
+    archived: int
+    """Archived jobs."""
+    settings: int
+    """The pauses, limits, overrides and weight of this scope alone."""
+
+
 class SnapshotReport(NamedTuple):
     """The result of `Queue.snapshot`."""
 
@@ -206,12 +220,8 @@ class Changes(NamedTuple):
     """How many sequence numbers follow `after`. 0 means that the reader has caught up."""
 
 
-@attribute_only(after="actor")
 class Pause(NamedTuple):
-    """An active pause. Matching jobs are not leased.
-
-    `until` is only an attribute: unpacking and indexing omit it.
-    """
+    """An active pause. Matching jobs are not leased."""
 
     scope: Scope | None
     """None matches every scope."""
@@ -241,14 +251,11 @@ DRAINING_KIND = "telha.draining"
 """The only kind of a worker that has stopped leasing. An empty list cannot be announced, and None means all kinds."""
 
 
-@attribute_only(after="schedules")
 class WorkerInfo(NamedTuple):
     """A live worker, as of its last announcement. `worker_id` and `started_at` together identify it.
 
     A `Worker` announces itself from a thread of its own, and a failed announcement does not affect jobs. Towards the
     limits of `Queue.announce_worker`, it counts once for every 256 tasks, and a periodic task counts as four.
-
-    `full_limits` and `batch_sizes` are only attributes: unpacking and indexing omit them.
     """
 
     worker_id: str
@@ -272,7 +279,7 @@ class WorkerInfo(NamedTuple):
     if `running` is None.
     """
     batch_sizes: tuple[tuple[str, int], ...] = ()
-    """The kind and the `batch` of each batch task. Workers before 0.6.0 report none."""
+    """The kind and the `batch` of each batch task."""
 
     def serves(self, kind: str) -> bool:
         """Return whether the worker leases jobs of this kind, regardless of scope."""

@@ -17,7 +17,6 @@ MAX_NAME_BYTES = 255
 
 # Names are hashed to tenant ids in a private UUIDv5 namespace, so they cannot collide with another system's ids.
 _NAMESPACE = UUID("6f1d0c5e-7d5b-5c39-9a0e-3d1f4c3c7a51")
-_MAX_NAME_BYTES = MAX_NAME_BYTES  # the name that earlier releases documented
 UUID_TEXT = re.compile(r"[0-9a-f]{8}-?([0-9a-f]{4}-?){3}[0-9a-f]{12}", re.IGNORECASE)
 _TENANT_TEXT = re.compile(f"{UUID_TEXT.pattern}(/{UUID_TEXT.pattern})?", re.IGNORECASE)
 _LIKE_A_UUID = re.compile(r"[0-9a-f]{6,}(-[0-9a-f]*){3,}|[0-9a-f]{24,}", re.IGNORECASE)

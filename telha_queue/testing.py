@@ -15,6 +15,7 @@ handler's background asyncio tasks may run only while an async handler does. No 
 
 from __future__ import annotations
 
+import inspect
 import threading
 from collections.abc import Callable, Iterator
 from datetime import datetime, timedelta
@@ -110,8 +111,7 @@ def assert_enqueued(
 ) -> list[JobRecord]:
     """Assert that the queue has exactly `count` matching jobs, or at least one if `count` is None, and return them.
 
-    Omitted filters match everything. `kinds` works as in `lease_next`: a plain string is a prefix, and `Exact("embed")`
-    is an exact match.
+    Omitted filters match everything. As in `Queue.list`, a kind is exact unless it ends in ":" or ".".
     """
     __tracebackhide__ = True
     if payload is not None and not isinstance(payload, bytes):
@@ -140,6 +140,8 @@ def drain(
     A job is completed if the handler returns and failed if it raises an Exception. Returns the updated jobs in the
     order they ran. To retry a failed job, advance the clock past its backoff and drain again.
     """
+    if inspect.iscoroutinefunction(handler):
+        raise InvalidType("drain would complete the jobs without awaiting an async handler; use a task and run_due")
     done: list[JobRecord] = []
     while True:
         if scope is None:

@@ -7,17 +7,18 @@ from typing import Any, NamedTuple, Self
 from uuid import UUID
 
 from telha_queue._internal._facade import new_job, new_jobs, scope_key, token
-from telha_queue._internal.named_tuples import field_values
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.data import family_prefix, row_key
 from telha_queue.engines.interface import DataWrite, JobRecords, JobUpdate, NewJob, TransactionResult
-from telha_queue.errors import InvalidArgument, PayloadTooLarge
+from telha_queue.errors import InvalidArgument, PayloadTooLarge, short_repr
 from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobSpec, Lease
 from telha_queue.model.postponed_rows import PAYLOADS_FAMILY
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.scope import Scope
 
+_DEAD_REASONS = ("attempts", "cancelled", "dependency", "expired", "not_retryable", "poison", "timeout")
 _POSTPONED_PAYLOADS_PREFIX = family_prefix(PAYLOADS_FAMILY)
 
 checkpoint_hooks: dict[tuple[UUID, int], Callable[[Transaction, bytes], None]] = {}
@@ -35,6 +36,22 @@ def is_postponed_payload(put: DataWrite) -> bool:
     A transaction's first such write is exempt from MAX_BATCH_BYTES, because a single payload may be larger.
     """
     return put.value is not None and put.key.startswith(_POSTPONED_PAYLOADS_PREFIX)
+
+
+def outcome_command(
+    result: bytes | None, dead_reason: str | None, detail: str | None, not_before: int | None
+) -> Command:
+    """Return the command for these arguments of `Transaction.record_outcome`. Raises InvalidArgument."""
+    if dead_reason is not None and dead_reason not in _DEAD_REASONS:
+        raise InvalidArgument(f"dead_reason must be one of {', '.join(_DEAD_REASONS)}, not {short_repr(dead_reason)}")
+    if dead_reason is not None and result is not None:
+        raise InvalidArgument("a dead job has no result; pass result or dead_reason, not both")
+    return Command(
+        Operation.RECORD_OUTCOME,
+        detail=None if detail is None else check.detail(detail),
+        continuation=(dead_reason or "").encode(),
+        not_before=None if not_before is None else check.integer("not_before", not_before, 1, MAX_TIME_US),
+    )
 
 
 class WriteSet(NamedTuple):
@@ -116,13 +133,14 @@ class Transaction:
         `delay_secs` count from the commit.
         """
         spec = JobSpec(kind, payload, **options)
-        self._add_jobs(scope, [new_job(*field_values(spec), self._max_payload_bytes, self._now_us())])
+        self._add_jobs(scope, [new_job(*spec, self._max_payload_bytes, self._now_us())])
 
     def enqueue_many(self, scope: Scope, jobs: Iterable[JobSpec]) -> None:
         """Enqueue several jobs. Each may depend on earlier jobs in the list."""
         scope_key(scope)
         offset = len(self._work.groups.get(scope, ()))
         specs = jobs if type(jobs) is list else check.spec_list("jobs", jobs)
+        check.specs_in_scope(scope, specs)
         checked = new_jobs(specs, self._max_payload_bytes, self._now_us(), True, offset)
         self._add_jobs(scope, checked)  # type: ignore[arg-type]
         self._work.specs.extend(specs)
@@ -156,8 +174,6 @@ class Transaction:
         """Extend a lease, so that the transaction commits only while the lease is held.
 
         `resets_attempts` also sets the job's `attempts` and `crashes` to 0, which restarts its limits and backoff.
-        The commit raises UnsupportedByEngine if the server or the queue's owner is older than 0.2.0 and this option is
-        set.
         """
         operation = Operation.RESET if check.flag("resets_attempts", resets_attempts) else Operation.EXTEND
         self._add_fenced(lease, operation, ttl_us=check.heartbeat_us(lease_ttl_secs))
@@ -181,7 +197,7 @@ class Transaction:
             self._hooks.append(lambda tx: hook(tx, value))
 
     def retry(self, scope: Scope, job_id: UUID, *, actor: str = "") -> None:
-        """Make a dead job pending again."""
+        """Make a dead job pending again. Unlike `Queue.retry`, this does not retry the workflows that died of it."""
         detail = check.optional_audit_detail(actor)
         self._add_change(JobUpdate(scope_key(scope), check.uuid_bytes(job_id), Command(Operation.RETRY, detail=detail)))
 
@@ -191,6 +207,28 @@ class Transaction:
         self._add_change(
             JobUpdate(scope_key(scope), check.uuid_bytes(job_id), Command(Operation.CANCEL, detail=detail))
         )
+
+    def record_outcome(
+        self,
+        scope: Scope,
+        job_id: UUID,
+        *,
+        result: bytes | None = None,
+        dead_reason: str | None = None,
+        detail: str | None = None,
+        not_before: int | None = None,
+    ) -> None:
+        """Finish a pending job without running it, because it has already finished in another queue.
+
+        The job completes with `result`, or dies if there is a `dead_reason`. `detail` goes into the event trail, where
+        it is a dead job's error. `not_before` replaces a dead job's due time, which a retry may restore.
+
+        The commit raises InvalidTransition if the job has ever been leased, or would complete while it is blocked. It
+        raises UnsupportedByEngine if the server or the queue's owner is 0.7.0 or older.
+        """
+        command = outcome_command(result, dead_reason, detail, not_before)
+        value = None if result is None else check.blob("result", result, self._max_payload_bytes)
+        self._add_change(JobUpdate(scope_key(scope), check.uuid_bytes(job_id), command, value), len(value or b""))
 
     # Application data
 

@@ -8,7 +8,7 @@ arguments and falls back to this module for everything else.
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date, timedelta
 from functools import cache
 from itertools import islice
@@ -16,10 +16,10 @@ from typing import TypeVar
 from uuid import UUID
 
 from telha_queue._internal.clock import MAX_TIME_US, Clock
-from telha_queue._internal.named_tuples import field_names, field_values
 from telha_queue._internal.text import unprintable
 from telha_queue._internal.times import secs_text, time_text, to_secs
 from telha_queue.config import (
+    ADMITTED_HEADER,
     HARD_PAYLOAD_BYTES,
     MAX_ATTEMPTS,
     MAX_BATCH_BYTES,
@@ -60,6 +60,7 @@ from telha_queue.job import (
     KindArgument,
     Lease,
     Unique,
+    is_prefix,
     pack_ids,
 )
 from telha_queue.limits import MAX_COST, MAX_LIMIT_JOBS
@@ -67,9 +68,10 @@ from telha_queue.model.record import PROGRESS_SCALE
 from telha_queue.model.transitions import MAX_GENERATION
 from telha_queue.reports import MAX_ACTOR_BYTES, MAX_SCHEDULE_BYTES, MAX_SCHEDULE_TICKS, WorkerInfo, WorkerSchedule
 from telha_queue.scope import SCOPE_BYTES, Scope, exact_text, uuid_as_bytes
+from telha_queue.scope import label as scope_label
 
-_SPEC_FIELDS = len(field_names(JobSpec))
-_UNIQUE_FIELDS = len(field_names(Unique))
+_SPEC_FIELDS = len(JobSpec._fields)
+_UNIQUE_FIELDS = len(Unique._fields)
 T = TypeVar("T")
 Failures = Iterable[Failure | tuple[JobRecord | Lease, str]]
 
@@ -327,7 +329,16 @@ def worker(worker_id: str) -> str:
 
 
 def kind_filter(kinds: KindArgument, max_kinds: int = MAX_FILTER_KINDS) -> Kinds:
-    """Convert a filter of up to `max_kinds` kinds to (text, is_exact) pairs. None matches all kinds."""
+    """Convert a filter of up to `max_kinds` kinds to (text, is_exact) pairs. Every plain string is a prefix."""
+    return _kind_pairs(kinds, max_kinds, lambda kind: isinstance(kind, Exact))
+
+
+def kind_selection(kinds: KindArgument) -> Kinds:
+    """Like `kind_filter`, for a listing or an action. A plain string is exact unless it ends in ":" or "."."""
+    return _kind_pairs(kinds, MAX_FILTER_KINDS, lambda kind: not is_prefix(kind))
+
+
+def _kind_pairs(kinds: KindArgument, max_kinds: int, is_exact: Callable[[str], bool]) -> Kinds:
     if kinds is None:
         return None
     if isinstance(kinds, (bytes, bytearray, memoryview)) or not isinstance(kinds, Iterable):
@@ -336,7 +347,7 @@ def kind_filter(kinds: KindArgument, max_kinds: int = MAX_FILTER_KINDS) -> Kinds
     if not 0 < len(items) <= max_kinds:
         actual = "more" if items else "none"
         raise InvalidArgument(f"kinds must list 1 to {max_kinds} kinds, but lists {actual}; None means every kind")
-    pairs = tuple((name("kind", kind, MAX_KIND_BYTES), isinstance(kind, Exact)) for kind in items)
+    pairs = tuple((name("kind", kind, MAX_KIND_BYTES), is_exact(kind)) for kind in items)
     return pairs if len(pairs) <= MAX_KINDS else shortened(pairs)
 
 
@@ -567,10 +578,9 @@ def new_jobs(
         try:
             if not isinstance(spec, JobSpec):
                 raise InvalidType(f"a job to enqueue must be a JobSpec, not {type(spec).__name__}")
-            values = field_values(spec)
-            if len(values) != _SPEC_FIELDS:
-                raise InvalidType(f"a JobSpec must have {_SPEC_FIELDS} fields, not {len(values)}")
-            job = new_job(*values, max_payload_bytes, now_us, exact_now_us, i, batch)
+            if len(spec) != _SPEC_FIELDS:
+                raise InvalidType(f"a JobSpec must have {_SPEC_FIELDS} fields, not {len(spec)}")
+            job = new_job(*spec, max_payload_bytes, now_us, exact_now_us, i, batch)
             size_bytes += len(job.payload)
             jobs.append(job)
         except InvalidArgument as error:
@@ -589,9 +599,20 @@ def spec_list(label: str, specs: Iterable[JobSpec], limit: int = MAX_BATCH_JOBS)
     return bounded_list(label, specs, limit)
 
 
+def specs_in_scope(scope: Scope, specs: Iterable[JobSpec]) -> None:
+    """Raise InvalidArgument if a spec names another scope, as one from `options(scope=...)` of an App's task can."""
+    for spec in specs:
+        own = getattr(spec, "scope", None)
+        if own is not None and isinstance(spec, JobSpec) and own != scope:
+            raise InvalidArgument(
+                f"a spec of {spec.kind} has scope {scope_label(own)}, but this call stores its jobs in scope "
+                f"{scope_label(scope)}; use a separate call for each scope, or remove the spec's scope option"
+            )
+
+
 def _unique(unique: Unique, now_us: int) -> tuple[str, int, int]:
     """Return (key, until, on_conflict), encoded with the constants in job.py."""
-    if type(unique) is not Unique or tuple.__len__(unique) != _UNIQUE_FIELDS:
+    if type(unique) is not Unique or len(unique) != _UNIQUE_FIELDS:
         hint = ", such as Unique('reindex 5')" if isinstance(unique, str) else ""
         raise InvalidType(f"unique must be a telha_queue.Unique{hint}, not {type(unique).__name__}")
     key = name("a unique key", unique.key, MAX_UNIQUE_KEY_BYTES)
@@ -663,9 +684,11 @@ def _headers(headers: Mapping[str, str]) -> tuple[str, ...] | None:
     """Flatten headers to alternating names and values. Returns None if there are none."""
     items = _header_items(headers)
     valid = {name("a header name", key, MAX_HEADERS_BYTES): _header_value(key, value) for key, value in items}
-    if len(items) > MAX_HEADERS and len(items) - len(valid.keys() & TRACE_HEADERS) > MAX_HEADERS:
+    is_admitted = valid.get(ADMITTED_HEADER) == "1"  # a workflow must be able to add this to any child
+    if len(items) > MAX_HEADERS and len(items) - is_admitted - len(valid.keys() & TRACE_HEADERS) > MAX_HEADERS:
         raise InvalidArgument(f"headers has more than {MAX_HEADERS} items")
     total_bytes = sum(len(text.encode()) for header in valid.items() for text in header)
+    total_bytes -= (len(ADMITTED_HEADER) + 1) * is_admitted
     if total_bytes > MAX_HEADERS_BYTES:
         trace_bytes = sum(len(key) + len(valid[key].encode()) for key in TRACE_HEADERS if key in valid)
         for label, size_bytes in (("headers", total_bytes - trace_bytes), ("trace headers", trace_bytes)):
@@ -677,7 +700,7 @@ def _headers(headers: Mapping[str, str]) -> tuple[str, ...] | None:
 def _header_items(headers: Mapping[str, str]) -> list[tuple[str, str]]:
     try:
         if isinstance(headers, Mapping):
-            return [(key, value) for key, value in islice(headers.items(), MAX_HEADERS + len(TRACE_HEADERS) + 1)]
+            return [(key, value) for key, value in islice(headers.items(), MAX_HEADERS + len(TRACE_HEADERS) + 2)]
     except MemoryError:
         raise
     except Exception as error:  # noqa: BLE001  # a user-defined mapping can raise anything

@@ -1,6 +1,6 @@
 """A worker's full limits travel among its kinds, as in "telha.full:2 processes".
 
-Owners and servers of earlier releases would reject or drop a new field, but they pass on a kind. Engines and messages
+Owners and servers of 0.7.0 would reject or drop a new field, but they pass on a kind. Engines and messages
 therefore hold that form, and `Queue.workers` separates the two.
 """
 

@@ -18,7 +18,7 @@ from weakref import WeakKeyDictionary
 
 from telha_queue._internal.green import green_library
 from telha_queue._internal.process import PerProcess
-from telha_queue.engines.optional import HintChannel, carries_hints
+from telha_queue.engines.interface import HintChannel
 from telha_queue.errors import JobError
 from telha_queue.facade.background import Background, Inbox, Request, wake
 from telha_queue.facade.hint_board import KEY_BYTES, REQUEST_SECS, HintBoard
@@ -85,7 +85,7 @@ def hints_of(queue: Queue) -> Hints:
     by_process = _by_queue.get(queue) or _by_queue.setdefault(queue, PerProcess())
     if (hints := by_process.get()) is None:
         engine = queue._engine
-        hints = by_process.setdefault(Hints(engine.hint_channel() if carries_hints(engine) else HintBoard()))
+        hints = by_process.setdefault(Hints(engine.hint_channel() or HintBoard()))
         queue._before_close.add(by_process.pop)  # the threads end once their last watch has
     return hints
 
@@ -153,7 +153,7 @@ def _receive(channel: HintChannel, watches: set[_Watch], inbox: Inbox[Request]) 
     while inbox.take() or watches:
         try:
             ticket, keys = channel.wait(ticket, _WAIT_US)
-        except JobError:  # an outage, which the polls report, or an owner of an older release
+        except JobError:  # an outage, which the polls report
             time.sleep(_RETRY_SECS)
             continue
         hinted = set(keys)

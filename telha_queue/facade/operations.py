@@ -189,6 +189,8 @@ class Operations:
     reap_expired = Declaration(Queue.reap_expired, Permission.ADMIN, Check.ALL_SCOPES, "ReapExpired")
     reopen = Declaration(Queue.reopen, Permission.ADMIN, Check.ALL_SCOPES, "Reopen")
     fsck = Declaration(Queue.fsck, Permission.ADMIN, Check.ALL_SCOPES, "Fsck")
+    # It removes limits, and rewrites the files of all scopes.
+    erase = Declaration(Queue.erase, Permission.ADMIN, Check.ALL_SCOPES, "Erase", ("scope",))
     snapshot = Declaration(Queue.snapshot, Permission.ADMIN, Check.CUSTOM, "Snapshot", ("name",))
 
     # Open to every authenticated caller. `flush` is here so that any client can make its own writes durable.

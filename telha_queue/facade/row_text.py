@@ -8,15 +8,17 @@ from __future__ import annotations
 import json
 import re
 import unicodedata
+from collections.abc import Callable, Collection
 from contextlib import suppress
 from functools import lru_cache
 from typing import NamedTuple
+from uuid import UUID
 
 from telha_queue._internal.json_objects import decode_without_duplicates
 from telha_queue._internal.text import clipped, size
 from telha_queue.causes import headline
 from telha_queue.config import MAX_INLINE_BYTES
-from telha_queue.errors import PermissionDenied
+from telha_queue.errors import CorruptRecord, JobNotFound, PermissionDenied
 from telha_queue.facade.framework_tasks import FrameworkTask, listed_task, task_of
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, current_error, dead_reason_label
 from telha_queue.scope import Scope, label
@@ -24,6 +26,9 @@ from telha_queue.scope import Scope, label
 _SHOWN_ARGUMENT_CHARS = 160
 _SHOWN_ERROR_CHARS = 200
 _DEFAULT_PRIORITY = JobSpec("").priority
+_OTHER_SPACE = re.compile("[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]")
+_JSON_ESCAPE = re.compile(r'\\(["\\])')
+"""The escapes of visible characters in a JSON string."""
 _to_json = json.JSONEncoder(ensure_ascii=False).encode
 
 
@@ -52,15 +57,42 @@ class RowText(NamedTuple):
     """The holder of the lease, or the last one of a finished job."""
     error: str
 
-    def contains(self, folded_text: str) -> bool:
-        """Whether one part contains a result of `folded`, as it is or with its combining accents composed."""
-        forms = (form for part in self if part for form in {part, unicodedata.normalize("NFC", part)})
-        return any(folded_text in folded(form) for form in forms)
+
+def has_text(job: JobRecord, wanted: Collection[str], get: Callable[[Scope, UUID], JobRecord]) -> bool:
+    """Whether a job's row, or its arguments of any size, contain one of the `search_forms` of a text.
+
+    A record keeps the payload that it loads, and a search holds up to a thousand records. A large payload is therefore
+    loaded through another record of the job, which `get` returns.
+    """
+    if any(_contains(part, wanted) for part in row_text(job) if part):
+        return True
+    if job.payload_bytes <= MAX_INLINE_BYTES:
+        return False
+    try:
+        task, arguments, _ = _contents(get(job.scope, job.job_id), loads_payload=True)
+    except (JobNotFound, CorruptRecord):  # purged since it was listed, or unreadable like a corrupt row
+        return False
+    return _contains(arguments, wanted) or (task is not None and _contains(task.id, wanted))
 
 
-def row_text(job: JobRecord) -> RowText:
-    """Describe a job. Loads no separately stored value, except a task's message and result of up to 32 KiB."""
-    task, arguments, payload_note = _contents(job)
+def search_forms(text: str) -> set[str]:
+    """Return a text as it is, and with composed accents and plain spaces. Both are folded."""
+    if text.isascii():
+        return {folded(text)}
+    return {folded(text), folded(_OTHER_SPACE.sub(" ", unicodedata.normalize("NFC", text)))}
+
+
+def _contains(part: str, wanted: Collection[str]) -> bool:
+    """Compare the part as it is displayed, and without the backslashes that JSON adds to paths and quotes."""
+    forms = search_forms(part)
+    if "\\" in part:
+        forms |= search_forms(_JSON_ESCAPE.sub(r"\1", part))
+    return any(text in form for form in forms for text in wanted)
+
+
+def row_text(job: JobRecord, max_payload_bytes: int = MAX_INLINE_BYTES) -> RowText:
+    """Describe a job. By default, loads no separately stored value but a task's message and result of up to 32 KiB."""
+    task, arguments, payload_note = _contents(job, loads_payload=job.payload_bytes <= max_payload_bytes)
     scope, worker = job.scope, _worker(job)
     return RowText(
         kind=job.kind,
@@ -95,13 +127,12 @@ def error_line(job: JobRecord) -> str:
     return clipped(headline(current_error(job) or ""), _SHOWN_ERROR_CHARS)
 
 
-def _contents(job: JobRecord) -> tuple[FrameworkTask | None, str, str]:
+def _contents(job: JobRecord, *, loads_payload: bool) -> tuple[FrameworkTask | None, str, str]:
     """Return the job's task, its arguments, and the note that replaces them."""
-    is_inline = job.payload_bytes <= MAX_INLINE_BYTES
     try:
-        if task := task_of(job) if is_inline else listed_task(job):
+        if task := task_of(job) if loads_payload else listed_task(job):
             return task, task.call, ""
-        if not is_inline:
+        if not loads_payload:
             return None, "", f"{size(job.payload_bytes)}, stored separately"
         payload = job.payload
     except PermissionDenied:

@@ -8,17 +8,15 @@ from __future__ import annotations
 
 import asyncio
 import time
-from contextlib import suppress
 from functools import partial
 from itertools import repeat
 
 from telha_queue._internal.green import green_library
 from telha_queue._internal.retry_period import Unanswered
-from telha_queue.engines.optional import ANY_JOB, reads_finished_jobs
-from telha_queue.errors import NotEnded, UnsupportedByEngine
+from telha_queue.errors import NotEnded
 from telha_queue.facade.background import Background, Inbox, Request, answer, wake
-from telha_queue.facade.waiting import finished_among, read_again
-from telha_queue.job import ID_BYTES, JobRecord
+from telha_queue.facade.waiting import read_again
+from telha_queue.job import ANY_JOB, ID_BYTES, JobRecord
 from telha_queue.queue import Queue
 
 DIRECT_CALLS = 4
@@ -95,7 +93,7 @@ class Waiters:
 class _Reader:
     def __init__(self, queue: Queue) -> None:
         self._engine = queue._engine
-        self._is_bulk = reads_finished_jobs(self._engine)
+        self._is_bulk = self._engine.capabilities.reads_finished
 
     def poll(self, inbox: Inbox[_Wait], watcher: Background[_Wait]) -> None:
         waits: list[_Wait] = []
@@ -123,7 +121,7 @@ class _Reader:
                 self._read(waits)
                 time.sleep(min((time.monotonic() - started_at) * _REST_FACTOR, _WATCH_SECS))
                 if any(each.is_open for each in waits):
-                    wait_secs = _WATCH_SECS if watched == ANY_JOB and self._is_bulk else _UNWATCHED_SECS
+                    wait_secs = _WATCH_SECS if self._is_bulk else _UNWATCHED_SECS
                     self._engine.wait_finished(watched, ticket, round(wait_secs * 1_000_000))
         except BaseException as error:  # noqa: BLE001  # the callers raise it
             answer(waits, repeat(error))
@@ -131,13 +129,5 @@ class _Reader:
     def _read(self, waits: list[_Wait]) -> None:
         for start in range(0, len(waits), _READ_JOBS):
             page = waits[start : start + _READ_JOBS]
-            found = read_again(self._finished_among, [each.key for each in page])
+            found = read_again(self._engine.finished_among, [each.key for each in page])
             answer([page[index] for index in found], found.values())
-
-    def _finished_among(self, keys: list[bytes]) -> dict[int, JobRecord | None]:
-        if reads_finished_jobs(engine := self._engine):
-            with suppress(UnsupportedByEngine):  # the owner is an older release
-                found, self._is_bulk = engine.finished_among(keys), True
-                return found
-        self._is_bulk = False
-        return finished_among(self._engine, keys)

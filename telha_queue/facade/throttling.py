@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import Protocol, cast
+from typing import cast
 
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.engines.interface import Engine, LeaseToken, LimitKey
@@ -35,18 +35,12 @@ def is_metered(limit: LimitSpec) -> bool:
     return bool(limit.rate_count or limit.cost_count)
 
 
-class ThrottlingEngine(Protocol):
-    """An engine with the capability `throttles`. Its server applies the rights of the client's token."""
-
-    def throttle(self, token: LeaseToken, delay_us: int, limit: str | None, now_us: int) -> JobRecord: ...
-
-
 def throttle(
     engine: Engine, token: LeaseToken, delay_us: int, name: str | None, may_hold: MayHold | None, now_us: int
 ) -> JobRecord:
     """Hold back the job's keys and then release it, so that its slot never goes to a job that is held back too."""
     if engine.capabilities.throttles and may_hold is None:
-        return cast(ThrottlingEngine, engine).throttle(token, delay_us, name, now_us)
+        return engine.throttle(token, delay_us, name, now_us)
     scope = cast(bytes, token.scope)
     limits = engine.limits()
     if name is not None and not held_keys(limits, engine.get(scope, token.job_id), name):
@@ -64,7 +58,11 @@ def throttle(
 def held_keys(
     limits: Iterable[LimitSpec], job: JobRecord, name: str | None, may_hold: MayHold | None = None
 ) -> list[tuple[LimitSpec, LimitKey]]:
-    """Return the keys that throttling a job cools down: in the named limit, else in the metered ones, else in all."""
+    """Return the keys that throttling a job cools down.
+
+    They are those of the named limit, else of the metered ones, else of all. If the job has a limit by scope, the
+    quota is taken to be its tenant's own, so the keys that span scopes are left out first.
+    """
     keys = [
         (limit, key)
         for limit in limits
@@ -73,4 +71,6 @@ def held_keys(
         and (key := record_limit_key(limit, job))
         and (may_hold is None or may_hold(key[0] or limit.scope))
     ]
+    if any(limit.by == "scope" or (limit.scope is not None and limit.by != "group") for limit, _ in keys):
+        keys = [(limit, key) for limit, key in keys if key[0] or limit.scope]
     return [(limit, key) for limit, key in keys if is_metered(limit)] or keys

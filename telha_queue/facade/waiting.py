@@ -8,7 +8,7 @@ do not wake them when a delayed job becomes due, so this module shortens the sle
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from typing import NamedTuple, TypeVar
 from uuid import UUID
 
@@ -16,16 +16,12 @@ from telha_queue._internal.clock import Clock
 from telha_queue._internal.retry_period import Unanswered, run_until
 from telha_queue.engines.interface import Engine, Kinds
 from telha_queue.errors import (
-    CorruptRecord,
-    JobNotFound,
     NotEnded,
-    PermissionDenied,
     ServerUnreachable,
     StorageError,
     TooBusy,
 )
-from telha_queue.job import FINISHED_STATES, ID_BYTES, JobRecord, JobRecords, JobState
-from telha_queue.scope import SCOPE_BYTES
+from telha_queue.job import FINISHED_STATES, JobRecord, JobRecords, JobState
 
 T = TypeVar("T")
 
@@ -129,21 +125,6 @@ def wait_until_finished(wait_us: int, scope: bytes, job_id: bytes, engine: Engin
         timeout = Unanswered.class_for(error)(UUID(bytes=job_id), state=state, waited_secs=wait_secs)
         timeout.add_note("the queue did not answer in time, so the job may be in a later state")
         raise timeout from error
-
-
-def finished_among(engine: Engine, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
-    """Implement `FinishedReader.finished_among` with one read for each job."""
-    found: dict[int, JobRecord | None] = {}
-    by_job: dict[tuple[bytes, bytes], list[int]] = {}
-    for index, key in enumerate(keys):
-        by_job.setdefault((key[:SCOPE_BYTES], key[-ID_BYTES:]), []).append(index)
-    for (scope, job_id), indexes in by_job.items():
-        try:
-            if (record := engine.get(scope, job_id)).state in FINISHED_STATES:
-                found.update(dict.fromkeys(indexes, record))
-        except (JobNotFound, CorruptRecord, PermissionDenied):
-            found.update(dict.fromkeys(indexes))
-    return found
 
 
 def sleep_until(at_us: int, engine: Engine, now_us: Clock) -> None:
