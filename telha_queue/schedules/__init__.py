@@ -17,8 +17,8 @@ way. Therefore:
 - Each schedule counts as a pending job, also under a `waiting` limit. A tick needs room for two jobs, and is tried
   again every five seconds while the backlog is full or storage fails. Pausing and removing need no room.
 - If a worker dies during a tick, another repeats it after the lease has ended. Attempt and crash limits do not apply.
-- A bulk cancel that matches the job stops the schedule, and warns of that. A stopped schedule is no longer listed once
-  its job is archived or purged. Pausing the scope delays its ticks.
+- A bulk cancel skips the job, but cancelling it by its id stops the schedule. A stopped schedule is no longer listed
+  once its job is archived or purged. Pausing the scope delays its ticks.
 - Replaced jobs are purged, except that of the latest tick. If the worker's token lacks `read:work_item` or
   `write:work_item`, each tick instead leaves one to retention.
 """
@@ -33,7 +33,7 @@ from telha_queue.schedules.changes import (
     set_schedule,
 )
 from telha_queue.schedules.listing import StoredSchedule, get_schedule, list_schedules
-from telha_queue.worker.scheduling.schedule_record import Definition
+from telha_queue.schedules.record import Definition
 
 __all__ = [
     "Definition",

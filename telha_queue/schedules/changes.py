@@ -33,9 +33,10 @@ from telha_queue.queue import Queue
 from telha_queue.render import scopes
 from telha_queue.render.source import Source
 from telha_queue.schedules.listing import SUPERSEDED, StoredSchedule, describe, not_found, stopped_job
+from telha_queue.schedules.record import Definition, ScheduleRecord, key_of, read_record, validated
+from telha_queue.schedules.stored_schedules import purge_previous
 from telha_queue.scope import Scope
-from telha_queue.worker.scheduling.schedule_record import Definition, ScheduleRecord, key_of, read_record, validated
-from telha_queue.worker.scheduling.stored_schedules import purge_previous
+from telha_queue.tasks.cron import check_steps
 
 T = TypeVar("T")
 Merged = Literal["missing", "unchanged", "updated", "not_applied"]
@@ -98,12 +99,19 @@ def add_schedule(
 
 
 def edit_schedule(
-    queue: Source, scope: Scope, name: str, job: JobSpec | Callable[[JobSpec], JobSpec] | None = None, **changes: Any
+    queue: Source,
+    scope: Scope,
+    name: str,
+    job: JobSpec | Callable[[JobSpec], JobSpec] | None = None,
+    *,
+    expected: Definition | None = None,
+    **changes: Any,
 ) -> StoredSchedule:
     """Change the given arguments of `set_schedule` and keep the others. Raises ScheduleNotFound.
 
     `job` may be a function that derives the new job from the current one. `cron` replaces an interval, and `every_secs`
-    replaces a cron expression and its zone.
+    replaces a cron expression and its zone. With `expected`, raises InvalidArgument and changes nothing unless that is
+    still the schedule's definition.
     """
     if unknown := sorted(changes.keys() - Definition._fields):
         raise TypeError(
@@ -116,6 +124,8 @@ def edit_schedule(
 
     def edit(current: _Current) -> StoredSchedule:
         old = current.record().definition
+        if expected is not None and old != expected:
+            raise InvalidArgument(f"the schedule {name!r} has changed since it was read; read it again")
         new_job = job(old.job) if callable(job) else old.job if job is None else job
         return current.define(Definition(**{**old._asdict(), **changes, "job": new_job}))
 
@@ -132,12 +142,13 @@ def resume_schedule(queue: Source, scope: Scope, name: str) -> StoredSchedule:
     return _change(queue, scope, name, lambda current: current.define(current.record().definition, is_paused=False))
 
 
-def run_schedule(queue: Source, scope: Scope, name: str) -> JobRecord:
+def run_schedule(queue: Source, scope: Scope, name: str, *, request_id: UUID | None = None) -> JobRecord:
     """Enqueue a schedule's job now, even if it is paused, and return that job. The next tick is unaffected.
 
-    Raises ScheduleNotFound, and UniqueConflict if the schedule would skip a tick now because of an unfinished job.
+    Calls with the same `request_id` return the same job. Raises ScheduleNotFound, and UniqueConflict if the schedule
+    would skip a tick now because of an unfinished job.
     """
-    return _change(queue, scope, name, _Current.run)
+    return _change(queue, scope, name, lambda current: current.run(request_id))
 
 
 def remove_schedule(queue: Source, scope: Scope, name: str) -> None:
@@ -230,14 +241,11 @@ class _Current:
 
     def define(self, definition: Definition, is_paused: bool | None = None) -> StoredSchedule:
         """Store a definition. With `is_paused` None, a paused schedule stays paused."""
-        job_scope = getattr(definition.job, "scope", None)  # set by options(scope=...) on an App's task
-        if isinstance(job_scope, Scope) and job_scope != self._scope:
-            raise InvalidArgument(
-                f"the job has scope {scopes.label(job_scope)}, but a schedule enqueues in its own scope, "
-                f"{scopes.label(self._scope)}; store the schedule in the job's scope, or remove that option"
-            )
+        check.specs_in_scope(self._scope, [definition.job])
         definition, old = validated(self._name, definition), self._valid_record()
         next_at: int | None = next(definition.ticks().after(self._now_us))
+        if definition.cron is not None and (old is None or old.definition.cron != definition.cron):
+            check_steps(definition.cron)
         if is_paused or (is_paused is None and old is not None and old.next_at is None):
             next_at = None
         elif old and old.next_at is not None and old.definition.timing == definition.timing and not self._is_stopped:
@@ -296,9 +304,14 @@ class _Current:
             self._queue.reschedule(self._scope, job.job_id, not_before=paused.not_before)
         return describe(self._queue, tx.jobs[-1], record)
 
-    def run(self) -> JobRecord:
+    def run(self, request_id: UUID | None) -> JobRecord:
         record = self.record()
         run = record.run(self._now_us)
+        if request_id is not None:
+            key = f"telha.run:{self._name}:{request_id.hex}"
+            if earlier := self._queue.get_by_idempotency_key(self._scope, key):
+                return earlier
+            run = run._replace(idempotency_key=key)
         if self._is_stopped:
             return self._queue.enqueue(self._scope, **run._asdict())
         try:

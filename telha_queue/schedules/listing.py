@@ -17,8 +17,8 @@ from telha_queue.job import Exact, JobRecord, JobState, has_recovered, shown_err
 from telha_queue.render import scopes
 from telha_queue.render.schedules import LastRun, run_of
 from telha_queue.render.source import Source
+from telha_queue.schedules.record import Definition, ScheduleRecord, key_of, name_of, read_record
 from telha_queue.scope import Scope
-from telha_queue.worker.scheduling.schedule_record import Definition, ScheduleRecord, key_of, name_of, read_record
 
 SUPERSEDED = "the schedule was changed or removed"
 """The reason with which a change cancels a schedule's job. A job that died otherwise is listed as stopped."""
@@ -44,7 +44,7 @@ class StoredSchedule(NamedTuple):
     scope: Scope
     name: str
     state: str
-    """One of "active", "paused", "stopped" (its job was cancelled, as by a bulk action) and "invalid"."""
+    """One of "active", "paused", "stopped" (its job was cancelled) and "invalid"."""
     job: JobRecord
     """The `telha.schedule` job that stores it. Every tick and every change replaces this job."""
     definition: Definition | None = None
@@ -113,10 +113,7 @@ def _read(queue: Source, scope: Scope, job: JobRecord | UUID) -> StoredSchedule 
 
 def not_found(scope: Scope, name: str) -> ScheduleNotFound:
     """Return the error for a missing schedule."""
-    return ScheduleNotFound(
-        f"scope {scopes.label(scope)} has no stored schedule named {name!r}; "
-        "pass its scope, which telha schedules lists"
-    )
+    return ScheduleNotFound(f"scope {scopes.label(scope)} has no stored schedule named {name!r}")
 
 
 def describe(queue: Source, job: JobRecord, record: ScheduleRecord | None = None) -> StoredSchedule:

@@ -8,7 +8,6 @@ from itertools import islice
 from typing import Any, NamedTuple
 
 from telha_queue.config import SCHEDULE_KIND
-from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import JobSpec
 from telha_queue.render import schedules, scopes
 from telha_queue.render.source import Source
@@ -24,7 +23,7 @@ class Row(NamedTuple):
 
     schedule: StoredSchedule
     workers: int | None
-    """None if the server is too old to list workers."""
+    """None if they were not counted."""
 
     @property
     def is_unserved(self) -> bool:
@@ -39,8 +38,7 @@ def rows_of(queue: Source, scope: Scope | None, stored: Iterable[StoredSchedule]
 
 def each_row(queue: Source, scope: Scope | None, stored: Iterable[StoredSchedule]) -> Iterator[Row]:
     """Like `rows_of`, but hold one schedule, and so one payload, at a time."""
-    if (served := _served_scopes(queue, scope)) is None:
-        return (Row(schedule, None) for schedule in stored)
+    served = _served_scopes(queue, scope)
     return (Row(schedule, served.count(None) + served.count(schedule.scope)) for schedule in stored)
 
 
@@ -48,7 +46,7 @@ def unserved_rows(queue: Source, scope: Scope | None, entries: Iterable[Entry], 
     """Yield `shown`, and an active schedule of each other scope that has no worker. Reads a bounded number."""
     yield from shown
     served = _served_scopes(queue, scope)
-    if served is None or None in served:
+    if None in served:
         return
     settled = {*served, *(row.schedule.scope for row in shown if row.is_unserved)}
     unsettled = (entry for entry in entries if entry[0][0] not in settled)
@@ -58,12 +56,9 @@ def unserved_rows(queue: Source, scope: Scope | None, entries: Iterable[Entry], 
             yield row
 
 
-def _served_scopes(queue: Source, scope: Scope | None) -> list[Scope | None] | None:
-    """Return the scope of each worker that runs schedules, or None if the server is too old to list workers."""
-    try:
-        return [worker.scope for worker in queue.workers(scope) if SCHEDULE_KIND in (worker.kinds or ())]
-    except UnsupportedByEngine:
-        return None
+def _served_scopes(queue: Source, scope: Scope | None) -> list[Scope | None]:
+    """Return the scope of each worker that runs schedules."""
+    return [worker.scope for worker in queue.workers(scope) if SCHEDULE_KIND in (worker.kinds or ())]
 
 
 def unserved_warning(rows: Iterable[Row]) -> str | None:

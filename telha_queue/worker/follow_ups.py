@@ -8,18 +8,17 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
-from contextlib import suppress
 from typing import Any, NamedTuple
 from uuid import UUID
 
 from telha_queue.config import GUARD_KIND, MAX_BATCH_BYTES, REACTION_HEADER
-from telha_queue.errors import InvalidArgument, PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import InvalidArgument
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.model.postponed_rows import FAMILIES, JOBS_FAMILY, PAYLOADS_FAMILY, PostponedKey
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from telha_queue.tasks.deaths import Death, reaction_key
 from telha_queue.transaction import Transaction
-from telha_queue.worker.deaths import Death, reaction_key
 
 LEASE_HEADER = "telha-lease"
 DISMISSED_HEADER = "telha-dismissed"
@@ -110,9 +109,7 @@ class Guard(NamedTuple):
         _put_rows(tx, self.key, self.on_dead, self.payload, lease=self.lease_generation)
 
     def is_postponed(self, queue: Queue) -> bool:
-        with suppress(PermissionDenied, UnsupportedByEngine):  # a server of an earlier release
-            return queue.data(JOBS_FAMILY).get(self.key.encode()) is not None
-        return False
+        return queue.data(JOBS_FAMILY).get(self.key.encode()) is not None
 
 
 class Block(NamedTuple):
@@ -170,7 +167,7 @@ def read_specs(queue: Queue, key: PostponedKey, job: Postponed) -> list[JobSpec]
 
 def _block_specs(payload: bytes) -> list[JobSpec]:
     """Decode the jobs of a block. Raises InvalidArgument."""
-    from telha_queue.worker.codecs.job_fields import job_of  # slow to import, and seldom needed
+    from telha_queue.tasks.codecs.job_fields import job_of  # slow to import, and seldom needed
 
     try:
         return [job_of(document, {})[1] for document in json.loads(payload)]

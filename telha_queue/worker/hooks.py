@@ -15,11 +15,12 @@ from contextlib import (
 from types import AsyncGeneratorType, GeneratorType, TracebackType
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from telha_queue._internal import django_state
 from telha_queue.errors import ConfigError, short_repr
-from telha_queue.worker.codecs.signatures import signature_of
+from telha_queue.tasks.codecs.signatures import signature_of
+from telha_queue.tasks.job import NO_RESOURCES, Job, Resources
+from telha_queue.tasks.outcome import summarize
 from telha_queue.worker.execution.event_loop import LoopThread
-from telha_queue.worker.execution.outcome import summarize
-from telha_queue.worker.job import NO_RESOURCES, Job, Resources
 
 if TYPE_CHECKING:
     from typing_extensions import TypeIs
@@ -61,6 +62,15 @@ def validate_hooks(middleware: Iterable[Middleware], lifespan: Mapping[str, Reso
     for name, factory in hooks.lifespan:
         _check_factory(f"lifespan resource {name!r}", factory)
     return hooks
+
+
+def with_django_middleware(middleware: tuple[Middleware, ...]) -> tuple[Middleware, ...]:
+    """Put `manage_connections` first if this process has set Django up, unless it is already listed."""
+    if not django_state.is_set_up():
+        return middleware
+    from telha_queue.worker.django_connections import manage_connections
+
+    return middleware if manage_connections in middleware else (manage_connections, *middleware)
 
 
 # Decorating a function costs more than running a middleware, so it is done only once.

@@ -8,9 +8,9 @@ from functools import lru_cache, partial
 
 from telha_queue.engines.long_filter import MAX_CACHED_FILTERS
 from telha_queue.job import Exact
+from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.lanes import Share
-from telha_queue.worker.task import AnyTask
 
 
 @dataclass(slots=True, eq=False)

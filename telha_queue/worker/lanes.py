@@ -8,15 +8,13 @@ repays them before it starts another job.
 
 from __future__ import annotations
 
-import logging
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
 from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.errors import ConfigError
 from telha_queue.job import Exact
-
-log = logging.getLogger("telha_queue.worker")
+from telha_queue.render.control_jobs import INTERNAL_KINDS
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,11 +62,14 @@ class Permits:
     def __init__(self, concurrency: int, lanes: Iterable[Lane], kinds: Sequence[str], lingers: bool = False) -> None:
         lanes = list(lanes)
         _validate(concurrency, lanes, kinds)
+        reserved = sum(lane.reserved for lane in lanes)
+        in_every_lane = _uncovered_control_kinds(lanes, kinds) if reserved == concurrency else []
         self.lanes = [
-            Share(lane.name, tuple(Exact(kind) for kind in kinds if lane.covers(kind)), lane.reserved, lane.borrow)
+            Share(
+                lane.name, tuple(map(Exact, [*filter(lane.covers, kinds), *in_every_lane])), lane.reserved, lane.borrow
+            )
             for lane in lanes
         ]
-        reserved = sum(lane.reserved for lane in lanes)
         self.general = Share("general", tuple(map(Exact, kinds)), concurrency - reserved)
         self.shares = [*self.lanes, self.general]
         """In fill order."""
@@ -104,6 +105,17 @@ class Permits:
         share.free += count
 
 
+def _uncovered_control_kinds(lanes: Sequence[Lane], kinds: Sequence[str]) -> list[str]:
+    """Return the library's own kinds that no lane serves. Raises ConfigError for any of the application's."""
+    uncovered = [kind for kind in kinds if not any(lane.borrow or lane.covers(kind) for lane in lanes)]
+    if starved := [kind for kind in uncovered if kind not in INTERNAL_KINDS]:
+        raise ConfigError(
+            f"lanes reserve every permit, so jobs of {', '.join(starved)} would never run; "
+            "raise concurrency, add those kinds to a lane, or exclude them from this worker"
+        )
+    return [kind for kind in uncovered if kind != WAKE_KIND]  # that has the spare permit
+
+
 def _validate(concurrency: int, lanes: Sequence[Lane], kinds: Sequence[str]) -> None:
     if type(concurrency) is not int or not 1 <= concurrency <= 10_000:
         raise ConfigError(f"concurrency must be an integer from 1 to 10,000, not {concurrency!r}")
@@ -119,6 +131,3 @@ def _validate(concurrency: int, lanes: Sequence[Lane], kinds: Sequence[str]) -> 
             raise ConfigError(f"lane {lane.name}: kinds {lane.kinds!r} must match at least one of the worker's tasks")
     if (reserved := sum(lane.reserved for lane in lanes)) > concurrency:
         raise ConfigError(f"lanes reserve {reserved} permits in total, which exceeds concurrency={concurrency}")
-    uncovered = [kind for kind in kinds if not any(lane.borrow or lane.covers(kind) for lane in lanes)]
-    if uncovered and reserved == concurrency:
-        log.warning("lanes reserve every permit, so jobs of %s will never run; raise concurrency", ", ".join(uncovered))

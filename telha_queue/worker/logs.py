@@ -3,6 +3,7 @@
     handler.setFormatter(JsonFormatter())      # or KeyValueFormatter()
 
 Every line that a task handler logs, through any logger, includes job, kind, scope and attempt, but never the payload.
+The lines of a batch with several jobs have none of these fields, because they belong to no single job.
 """
 
 from __future__ import annotations
@@ -13,16 +14,25 @@ import logging
 import os
 import sys
 from contextlib import suppress
-from contextvars import ContextVar
 from datetime import UTC, datetime
 
 from telha_queue.job import JobRecord
+from telha_queue.tasks.running import current_job
 
 PROCESS_VARIABLE = "TELHA_WORKER_PROCESS"
 """Holds the number of a supervised worker process, from 1. Applications may read it."""
 
-current_job: ContextVar[JobRecord | None] = ContextVar("telha_job", default=None)
-"""The job whose handler is running in this thread or asyncio task."""
+
+class TracebackText(Exception):
+    """A log record's exception, if only the text of its traceback is known, as when a task process has raised it.
+
+    The text is not put in `exc_text`, because that bypasses a formatter's `formatException`, which may redact it.
+    """
+
+    @classmethod
+    def exc_info(cls, text: str) -> tuple[type[BaseException], BaseException, None]:
+        """Return the value for a record's `exc_info`."""
+        return cls, cls(text), None
 
 
 def all_loggers() -> list[logging.Logger]:
@@ -62,7 +72,9 @@ def _fields(record: logging.LogRecord) -> dict[str, object]:
     if (job := current_job.get()) is not None:
         fields |= job_fields(job)
     fields |= getattr(record, "telha_job", {})
-    if record.exc_info:
+    if record.exc_info and isinstance(record.exc_info[1], TracebackText):
+        fields["error"] = str(record.exc_info[1])
+    elif record.exc_info:
         fields["error"] = logging.Formatter().formatException(record.exc_info)
     elif record.exc_text:
         fields["error"] = record.exc_text

@@ -6,23 +6,14 @@ from copy import copy
 from typing import Any, NamedTuple
 
 from telha_queue._internal.times import to_secs
-from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.config import MAX_SECS, QueueConfig
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord
-from telha_queue.worker.execution.outcome import Failed
-from telha_queue.worker.retry_classification import ErrorRules
-from telha_queue.worker.task import AnyTask, check_timeout
-
-
-class _Default(str):
-    """A default argument, which a preset may replace. The same string, passed explicitly, overrides the preset."""
-
-    __slots__ = ()
-
-
-DEFAULT_LATE: str = _Default("refuse")
+from telha_queue.tasks.options import check_timeout
+from telha_queue.tasks.outcome import Failed
+from telha_queue.tasks.retry_classification import ErrorRules
+from telha_queue.tasks.task import AnyTask
 
 
 class Policy(NamedTuple):
@@ -31,7 +22,6 @@ class Policy(NamedTuple):
     rules: ErrorRules = ErrorRules()
     timeout_secs: float | None = None
     retries_timeout: bool = True
-    applies_max_attempts: bool = False
     lease_grace_secs: float = 0
     late: str = "refuse"
     recovers_leases: bool = False
@@ -45,11 +35,10 @@ class Policy(NamedTuple):
             limits.timeout_secs = self.timeout_secs
         limits.retries_timeout = limits.retries_timeout and self.retries_timeout
         limits.late, limits.rules = self.late, self.rules
-        if self.applies_max_attempts:
-            try:
-                limits.default_max_attempts = check.attempt_limit(task.defaults.get("max_attempts"))
-            except InvalidArgument as error:
-                raise ConfigError(f"{task!r}: {str(error).removeprefix('default_')}") from None
+        try:
+            limits.default_max_attempts = check.attempt_limit(task.defaults.get("max_attempts"))
+        except InvalidArgument as error:
+            raise ConfigError(f"{task!r}: {str(error).removeprefix('default_')}") from None
         return task
 
     def lease_ttl_secs(self, ttl_secs: float | None, config: QueueConfig) -> float | None:
@@ -78,34 +67,18 @@ def resolve_policy(preset: str | None, **arguments: Any) -> Policy:
     """Override the preset, or the defaults, with the arguments that were given. Raises ConfigError."""
     if preset is not None and preset not in list(PRESETS):
         raise ConfigError(f"preset must be {' or '.join(map(repr, PRESETS))}, not {preset!r}")
-    given: dict[str, Any] = {
-        name: to_secs(value) for name, value in arguments.items() if value is not None and value is not DEFAULT_LATE
-    }
+    given: dict[str, Any] = {name: to_secs(value) for name, value in arguments.items() if value is not None}
     policy = (Policy() if preset is None else PRESETS[preset])._replace(**given)
     if not isinstance(policy.rules, ErrorRules):
         raise ConfigError(f"rules must be an ErrorRules object, not {policy.rules!r}")
     check_timeout("timeout_secs", policy.timeout_secs)
     try:
         check.flag("retries_timeout", policy.retries_timeout)
-        check.flag("applies_max_attempts", policy.applies_max_attempts)
         check.duration_us("lease_grace_secs", policy.lease_grace_secs)
         check.late(policy.late)
     except InvalidArgument as error:
         raise ConfigError(str(error)) from None
     return policy
-
-
-def warn_of_ignored_attempts(warnings: WarnOnce, task: AnyTask, record: JobRecord, config: QueueConfig) -> None:
-    """Warn, once per kind, if a failed job has the queue's attempt limit although its task declares another."""
-    declared = task.defaults.get("max_attempts")
-    is_ignored = record.max_attempts is None and task.limits.default_max_attempts is None
-    if is_ignored and declared not in (None, config.max_attempts):
-        warnings.warn(
-            (task.kind, "max_attempts"),
-            "task %r has max_attempts=%s, but job %s was enqueued without a limit, as it is by name, and gets the "
-            "queue's limit of %d; pass max_attempts when enqueueing, or give the worker applies_max_attempts=True",
-            task.kind, declared, record.job_id, config.max_attempts,
-        )  # fmt: skip
 
 
 def would_die_of_crash(task: AnyTask, record: JobRecord, config: QueueConfig) -> bool:

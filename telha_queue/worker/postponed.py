@@ -14,12 +14,12 @@ from contextlib import contextmanager, suppress
 from functools import partial
 from uuid import UUID
 
-from telha_queue.engines.optional import has_database
-from telha_queue.errors import BacklogFull, JobError, JobNotFound, PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import BacklogFull, IdempotencyConflict, JobError, JobNotFound, PermissionDenied, UniqueConflict
 from telha_queue.job import FINISHED_STATES, JobSpec
 from telha_queue.model.postponed_rows import PostponedKey
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from telha_queue.tasks.task import AnyTask
 from telha_queue.transaction import Transaction
 from telha_queue.worker.follow_ups import (
     Block,
@@ -40,7 +40,6 @@ from telha_queue.worker.reactions import (
     log_refusal,
     reactions_of,
 )
-from telha_queue.worker.task import AnyTask
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -49,10 +48,14 @@ MIN_PAUSE_SECS, MAX_PAUSE_SECS = 0.05, 2.0
 _PAUSE_PER_COST = 10
 """It is also at least this multiple of such a pass's duration, because each postponed guard costs a read."""
 _LONG_PAUSE_SECS = 60.0
-"""The bound of that, and the pause after a server of an earlier release has denied the scan."""
+"""The bound of that, and the pause after a server has denied the scan."""
 _DEPENDENCY_PURGED = (
     "job %s: job %s was purged, so any postponed jobs that needed it to complete have expired and lost their "
     "unique keys; retry them if it had completed"
+)
+_KEY_TAKEN = (
+    "job %s: a key of its postponed jobs has been taken, so they have all expired and lost their keys; "
+    "retry those that should run: %s"
 )
 _BLOCK_REJECTED = "job %s: discarding the %s postponed jobs of its block of completing(), since one is rejected: %s"
 
@@ -64,7 +67,7 @@ class PostponedJobs:
         self._queue = queue
         self._scope = scope
         self._has_reactions = bool(reactions_of(tasks))
-        self.is_needed = self._has_reactions or has_database(queue._engine)
+        self.is_needed = self._has_reactions or queue._engine.capabilities.has_database
         """Only `on_dead` and `Job.completing(using=...)` postpone jobs, so other workers make no passes."""
         self._denied_until = 0.0
         self._stopping = threading.Event()
@@ -85,7 +88,7 @@ class PostponedJobs:
             try:
                 for is_removed in self._pass():
                     has_changed |= is_removed
-            except (PermissionDenied, UnsupportedByEngine):  # the server logs each denial, and may yet be upgraded
+            except PermissionDenied:  # the server logs each denial
                 self._denied_until = time.monotonic() + _LONG_PAUSE_SECS
             except (JobError, MemoryError):
                 pass  # the poller reports outages
@@ -136,6 +139,12 @@ class PostponedJobs:
                     raise
                 specs = remaining
                 purged.append(error.job_id)
+            except (IdempotencyConflict, UniqueConflict) as error:  # no caller is left to raise it to
+                remaining = [_without_keys(spec, position, key.job_id) for position, spec in enumerate(specs)]
+                if not isinstance(job, Block) or remaining == specs:
+                    raise
+                specs = remaining
+                log.error(_KEY_TAKEN, key.job_id, error)
         for job_id in purged:
             if job_id != key.job_id:
                 log.warning(_DEPENDENCY_PURGED, key.job_id, job_id)
@@ -144,7 +153,7 @@ class PostponedJobs:
     def _check(self, key: PostponedKey, guard: Guard, without_room: set[Scope]) -> bool:
         """Do a guard's work if its job has ended, or else try to enqueue it. Returns whether its rows were removed.
 
-        It does not wait for room, because release 0.5.0 keeps a dead job only for a guard that is in the queue.
+        It does not wait for room, because most guarded jobs complete, and their guards then need none.
         """
         try:
             guarded = self._queue.get(guard.scope, guard.job_id)
@@ -184,6 +193,11 @@ def _without_dependency(spec: JobSpec, purged_id: UUID, completed_id: UUID) -> J
     if purged_id == completed_id or spec.dependency_policy == "proceed":
         return spec
     return _expired(spec)
+
+
+def _without_keys(spec: JobSpec, position: int, completed_id: UUID) -> JobSpec:
+    """Make a job of a block expire, for an operator. Its new key keeps two workers from storing it twice."""
+    return _expired(spec)._replace(idempotency_key=f"expired follow-up {position} of {completed_id}")
 
 
 def _with_time_left(spec: JobSpec, now_us: int) -> JobSpec:

@@ -28,16 +28,18 @@ from telha_queue.errors import (
     IdempotencyConflict,
     JobError,
     JobNotFound,
-    PermissionDenied,
     UniqueConflict,
 )
 from telha_queue.facade.arguments import failure_info
 from telha_queue.job import Failure, JobRecord, JobSpec, JobState, explained_error
 from telha_queue.model.transitions import Rejection, policy_for, step
 from telha_queue.queue import Queue
+from telha_queue.tasks.deaths import Death
+from telha_queue.tasks.job import Job
+from telha_queue.tasks.outcome import REJECTIONS, is_fatal, summarize
+from telha_queue.tasks.retry_classification import Permanent, Retry
+from telha_queue.tasks.task import AnyTask, task
 from telha_queue.transaction import Transaction
-from telha_queue.worker.deaths import Death
-from telha_queue.worker.execution.outcome import REJECTIONS, summarize
 from telha_queue.worker.follow_ups import (
     DISMISSED_HEADER,
     GUARD_ATTEMPTS,
@@ -47,16 +49,12 @@ from telha_queue.worker.follow_ups import (
     delete_rows,
     enqueue_with,
 )
-from telha_queue.worker.job import Job
-from telha_queue.worker.retry_classification import Permanent, Retry
-from telha_queue.worker.task import AnyTask, task
 
 log = logging.getLogger("telha_queue.worker")
 
 REFUSALS = (*REJECTIONS, BacklogFull, CorruptionError, IdempotencyConflict, JobNotFound, UniqueConflict)
 """Errors that may concern only the reaction, and that repeating the write would not overcome."""
 PURGED_WARNING = "job %s was purged before its guard ran; if it crashed, it gets no on_dead job"
-_PERMISSION_REMEDY = "; if the token may enqueue it but its backlog is full, upgrade the server to 0.6.0 or later"
 _UNKNOWN = "unknown"
 
 
@@ -77,9 +75,9 @@ def store_failure(queue: Queue, on_dead: JobSpec | None, failure: Failure) -> Jo
         with suppress(*REFUSALS):  # the failure must be stored regardless
             return _fail_and_react(queue, failure, *follow_ups(reason))
     stored = queue.fail(record, failure.error, **_options_of(failure))
-    if stored.dead_reason is not None:  # refused above, or the settings or the time have changed
+    if (reason := stored.dead_reason) and is_fatal(reason):  # refused above, or the prediction was wrong
         try:
-            _write_reaction(queue, *follow_ups(stored.dead_reason, has_dependents=stored.has_dependents), failure=None)
+            _write_reaction(queue, *follow_ups(reason, has_dependents=stored.has_dependents), failure=None)
         except JobError as error:
             log_refusal(record.job_id, error)
     return stored
@@ -90,13 +88,13 @@ def _predict_dead_reason(queue: Queue, record: JobRecord, failure: Failure) -> s
     command = failure_info(*failure[1:]).command()
     command = command._replace(worker_id=fields.worker_id or "", lease_generation=fields.lease_generation)
     failed = step(fields, command, queue.now_us(), policy_for(queue.config, record.kind))
-    return None if isinstance(failed, Rejection) else failed.dead_reason
+    return failed.dead_reason if not isinstance(failed, Rejection) and is_fatal(failed.dead_reason) else None
 
 
 def _fail_and_react(queue: Queue, failure: Failure, reaction: Reaction, guard: Guard | None) -> JobRecord:
     """Store a failure that is predicted to be final, with its reaction. If the job survives, undo the reaction."""
     (stored, *enqueued), is_postponed = _write_reaction(queue, reaction, guard, failure)
-    if stored.state is JobState.DEAD:
+    if is_fatal(stored.dead_reason):
         if reaction.is_oversized:
             _enqueue_oversized(queue, reaction)
         return stored
@@ -157,9 +155,9 @@ def _write_reaction(
 
     # A dismissal needs room only if the guard is not in the queue, and is then unnecessary.
     if guard is not None:
-        with suppress(BacklogFull, UniqueConflict, PermissionDenied):
+        with suppress(BacklogFull, UniqueConflict):
             return write(postpones=False, dismissed=guard)
-        with suppress(BacklogFull, UniqueConflict, PermissionDenied):  # an earlier server may deny the rows
+        with suppress(BacklogFull, UniqueConflict):
             return write(postpones=True, dismissed=guard)
     with suppress(BacklogFull):
         return write(postpones=False, dismissed=None)
@@ -193,8 +191,7 @@ def _log_postponement(reaction: Reaction) -> None:
 
 def log_refusal(job_id: UUID, error: JobError) -> None:
     """Report that the queue has rejected the reaction or guard of a job."""
-    remedy = _PERMISSION_REMEDY if isinstance(error, PermissionDenied) else ""
-    log.error("job %s: could not enqueue its on_dead job: %s%s", job_id, error, remedy)
+    log.error("job %s: could not enqueue its on_dead job: %s", job_id, error)
 
 
 def add_guards(jobs: Iterable[Job]) -> None:
@@ -236,7 +233,7 @@ def needs_guard(job: Job) -> bool:
 def _crash_may_end(record: JobRecord, config: QueueConfig) -> bool:
     """Whether a crash could end the job in this attempt or, if it has failed before, in the next.
 
-    That next attempt may crash before its handler starts, or run in a release that adds no guard.
+    That next attempt may crash before its handler starts, and so before it adds a guard.
     """
     crashes_left = (record.max_attempts or config.max_attempts) - record.attempts
     if config.max_crashes:

@@ -7,7 +7,7 @@ from difflib import get_close_matches
 from typing import Any, cast
 
 from telha_queue.errors import ConfigError, short_repr
-from telha_queue.worker.task import AnyTask, unwrap_task
+from telha_queue.tasks.task import AnyTask, unwrap_task
 
 Selection = str | Iterable[Any] | None
 """A kind, or several kinds or tasks."""

@@ -18,15 +18,15 @@ from telha_queue.errors import (
 )
 from telha_queue.facade import arguments as check
 from telha_queue.queue import Queue
+from telha_queue.schedules.stored_schedules import schedule_task
 from telha_queue.scope import Scope
+from telha_queue.tasks.task import AnyTask, BytesTask, Task, unwrap_task
 from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.policy import Policy
 from telha_queue.worker.processes.cpus import usable_cpus
 from telha_queue.worker.processes.environment import check_green_threads
 from telha_queue.worker.processes.supervisor_link import SupervisorLink
 from telha_queue.worker.reactions import with_guard
-from telha_queue.worker.scheduling.stored_schedules import schedule_task
-from telha_queue.worker.task import AnyTask, BytesTask, Task, unwrap_task
 
 MAX_TASKS = MAX_FILTER_KINDS
 """A lease request names the kind of every task."""

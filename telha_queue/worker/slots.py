@@ -19,10 +19,10 @@ from telha_queue._internal._worker import Phase, result_bytes
 from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
 from telha_queue.errors import ConfigError
 from telha_queue.job import Exact
+from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.kind_limits import KindLimits
 from telha_queue.worker.lanes import Lane, Permits, Share
-from telha_queue.worker.task import AnyTask
 
 MAX_WAITING_OUTCOMES = 1000
 """Backpressure: leasing pauses while this many outcomes are waiting behind the write in progress."""

@@ -7,7 +7,15 @@ from uuid import uuid4
 import pytest
 
 from telha_queue import Exact, JobSpec, JobState, Queue, Unique
-from telha_queue.errors import InvalidArgument, PayloadTooLarge, ScheduleExists, ScheduleNotFound, UniqueConflict
+from telha_queue.config import ADMITTED_HEADER
+from telha_queue.errors import (
+    BacklogFull,
+    InvalidArgument,
+    PayloadTooLarge,
+    ScheduleExists,
+    ScheduleNotFound,
+    UniqueConflict,
+)
 from telha_queue.schedules import (
     add_schedule,
     edit_schedule,
@@ -25,6 +33,8 @@ from telha_queue.transaction import Transaction
 from telha_queue.worker import Worker
 from tests.polling import TIMEOUT_SECS
 from tests.schedules.helpers import ACME, GLOBEX, REPORT, runs, schedule_jobs, secs
+
+pytestmark = pytest.mark.quick
 
 CHANGES = {
     "edit": lambda queue: edit_schedule(queue, ACME, "often", JobSpec("edited")),
@@ -149,10 +159,17 @@ def test_running_now_respects_skips_overlap(queue):
     assert secs(get_schedule(queue, ACME, "often").next_at) == 60
 
 
-def test_a_bulk_cancel_leaves_a_stopped_schedule_that_can_be_resumed(queue, tick):
+def test_a_bulk_cancel_skips_a_schedule(queue, tick):
+    set_schedule(queue, ACME, "often", REPORT, every_secs=60)
+    report = queue.bulk("cancel", JobFilter(ACME), actor="ana")
+    assert (report.done, [*report.reasons.values()]) == (0, [1])
+    tick(queue, 60)
+    assert runs(queue) == [60]
+
+
+def test_cancelling_its_job_leaves_a_stopped_schedule_that_can_be_resumed(queue, tick):
     for name in ("often", "unwanted"):
-        set_schedule(queue, ACME, name, REPORT, every_secs=60)
-    queue.bulk("cancel", JobFilter(ACME), actor="ana", reason="cleanup")
+        queue.cancel(ACME, set_schedule(queue, ACME, name, REPORT, every_secs=60).job.job_id, "cleanup")
     tick(queue, 150)
     assert [(each.state, each.next_at) for each in list_schedules(queue, ACME)] == [("stopped", None)] * 2
     assert "cleanup" in get_schedule(queue, ACME, "often").problem
@@ -235,3 +252,11 @@ def test_a_payload_must_leave_room_for_the_schedule():
     queue = memory_queue()
     with pytest.raises(PayloadTooLarge, match="the schedule with its payload"):
         set_schedule(queue, ACME, "big", JobSpec("report", bytes(queue.config.max_payload_bytes - 400)), every_secs=1)
+
+
+def test_run_is_not_exempt_from_a_waiting_limit(queue):
+    set_schedule(queue, ACME, "often", JobSpec("report", headers={ADMITTED_HEADER: "1"}), every_secs=60)
+    queue.set_limit("backlog", kinds="report", waiting=1)
+    queue.enqueue(ACME, "report")
+    with pytest.raises(BacklogFull):
+        run_schedule(queue, ACME, "often")

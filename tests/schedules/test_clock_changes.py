@@ -12,9 +12,9 @@ from hypothesis import strategies as st
 
 from telha_queue import Scope
 from telha_queue.schedules import set_schedule
+from telha_queue.tasks.cron import Cron
 from telha_queue.testing import ManualClock, memory_queue, run_due
 from telha_queue.worker import Job, periodic, task
-from telha_queue.worker.scheduling.cron import Cron
 
 CHANGES = [
     ("Europe/Berlin", "2027-03-28T01:00"),
@@ -100,6 +100,7 @@ def test_ticks_follow_the_rule_in_any_spelling_and_from_any_start(change, second
     assert ticks(expression, zone, start_secs, end_secs) == [each for each in expected if each > start_secs]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("zone", "at"), CHANGES)
 def test_nicknames_equal_their_expressions(zone, at):
     span = secs_of(at) - 86_400, secs_of(at) + 86_400

@@ -14,6 +14,8 @@ from telha_queue.server.http.queue_metrics import ScheduleMetrics
 from telha_queue.testing import memory_queue
 from tests.schedules.helpers import ACME, GLOBEX, REPORT
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def queue(clock):

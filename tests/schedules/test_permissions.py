@@ -18,8 +18,8 @@ from telha_queue.schedules import (
     run_schedule,
     set_schedule,
 )
+from telha_queue.schedules.record import Definition, ScheduleRecord
 from telha_queue.testing import memory_queue
-from telha_queue.worker.scheduling.schedule_record import Definition, ScheduleRecord
 from tests.schedules.conftest import HOUR_START_US
 from tests.schedules.helpers import ACME, GLOBEX, REPORT, runs, schedule_jobs, session
 
@@ -33,6 +33,7 @@ CHANGES = (
 )
 
 
+@pytest.mark.quick
 def test_a_tenant_manages_only_its_own_schedules(queue):
     for scope in (ACME, GLOBEX):
         set_schedule(queue, scope, "often", REPORT, every_secs=60)
@@ -48,6 +49,7 @@ def test_a_tenant_manages_only_its_own_schedules(queue):
     assert [job.scope for job in schedule_jobs(queue)] == [GLOBEX]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("granted", ["read", "enqueue", "read enqueue", "read write", "read enqueue lease"])
 def test_a_change_needs_read_write_and_enqueue(queue, rows, granted):
     set_schedule(queue, ACME, "often", REPORT, every_secs=60)
@@ -58,6 +60,7 @@ def test_a_change_needs_read_write_and_enqueue(queue, rows, granted):
     assert rows(queue) == before
 
 
+@pytest.mark.quick
 def test_a_producer_can_create_a_schedule(queue, tick):
     assert set_schedule(session(queue, "enqueue"), ACME, "often", REPORT, every_secs=60).state == "active"
     set_schedule(session(queue, "enqueue", "read"), ACME, "often", REPORT, every_secs=60)  # unchanged

@@ -16,6 +16,7 @@ from tests.polling import TIMEOUT_SECS
 from tests.schedules.helpers import ACME, GLOBEX, REPORT, runs, schedule_jobs, secs
 
 
+@pytest.mark.quick
 def test_each_tick_runs_the_task_once_with_its_options(queue, clock):
     seen = []
 
@@ -55,6 +56,7 @@ def test_many_workers_create_one_job_per_tick(queue, clock):
     assert sum(worker.counters.total("completed") for worker in workers) == 8
 
 
+@pytest.mark.quick
 def test_workers_ignore_stored_schedules_by_default(clock):
     queue = memory_queue(clock=clock)
     set_schedule(queue, ACME, "often", REPORT, every_secs=60)
@@ -105,6 +107,7 @@ def test_daylight_saving(queue, clock, tick, start, expected):
     assert [datetime.fromtimestamp(at, UTC).strftime("%m-%d %H:%M") for at in times] == expected
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("job", "skips_overlap"), [(REPORT, True), (REPORT._replace(unique=Unique("k")), False)], ids=["overlap", "unique"]
 )
@@ -122,6 +125,7 @@ def test_a_tick_is_skipped_while_the_last_run_is_unfinished(queue, tick, job, sk
     assert runs(queue) == [60, 180]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("lost_at", ["leased", "handled", "settled"])
 def test_crashes_neither_repeat_a_tick_nor_end_the_schedule(make_queue, clock, tick, lost_at):
     queue = make_queue(max_attempts=1, max_crashes=1, backoff_base_secs=1, backoff_factor=1, lease_ttl_secs=1)

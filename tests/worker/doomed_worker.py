@@ -36,7 +36,7 @@ def outlive(job):
 @task("spin", process=True, on_cancel="interrupt")
 def spin(job):
     if job.payload:
-        job.checkpoint(b"%d" % os.getpid())
+        job.checkpoint(b"%d" % os.getpid(), durable=False)
     threading.Event().wait(LIFETIME_SECS)
 
 

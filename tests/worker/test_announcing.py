@@ -9,16 +9,18 @@ from datetime import datetime
 import pytest
 
 from telha_queue import Scope
-from telha_queue.errors import PermissionDenied, ServerUnreachable, UnsupportedByEngine
+from telha_queue.errors import PermissionDenied, ServerUnreachable
 from telha_queue.render import schedules as render
 from telha_queue.render.schedules import schedules
 from telha_queue.render.text import microseconds
 from telha_queue.render.workers import UNSERVED_AFTER_SECS, lacks_worker, unserved_kinds
+from telha_queue.tasks.cron import Cron, Interval, ticks_around
 from telha_queue.testing import ManualClock, memory_queue, run_due
 from telha_queue.worker import Job, Permanent, Worker, periodic, task
 from telha_queue.worker.monitoring import announcer
 from telha_queue.worker.processes import memory_limit
-from telha_queue.worker.scheduling.cron import Cron, Interval, ticks_around
+
+pytestmark = pytest.mark.quick
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 MINUTE_US = 60_000_000
@@ -100,7 +102,7 @@ def test_draining_worker_is_listed_but_serves_no_kind(
 
 @pytest.mark.parametrize(
     ("error", "warnings"),
-    [(UnsupportedByEngine("old"), 0), (ServerUnreachable("down"), 0), (PermissionDenied("no"), 1)],
+    [(ServerUnreachable("down"), 0), (PermissionDenied("no"), 1)],
 )
 def test_failed_announcements_are_retried_and_harm_no_job(
     memory, start_in_memory, wait_until, frequent_heartbeats, monkeypatch, caplog, error, warnings

@@ -200,7 +200,7 @@ def test_holding_starts_after_enough_short_jobs(monkeypatch):
         {"max_jobs": 40},
         {"task_options": {"concurrency": 8}},
         {"task_options": {"batch": 2}},
-        {"task_options": {"max_attempts": 2}, "applies_max_attempts": True},
+        {"task_options": {"max_attempts": 2}},
     ],
     ids=str,
 )
@@ -222,11 +222,13 @@ def test_app_holds_tasks_by_default_but_no_part_of_a_workflow(monkeypatch):
     assert {job.kind for job in held} == {"plain"}
 
 
+@pytest.mark.quick
 def test_unknown_word_is_rejected():
     with pytest.raises(ConfigError, match="'auto' or an integer"):
         most_held(prefetch="fast")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("has_database", "jobs_per_sec"), [(False, 250), (True, 500)])
 def test_rate_leaves_out_more_of_the_time_in_calls_to_a_database(has_database, jobs_per_sec):
     prefetch = auto_prefetch.AutoPrefetch(None, [], None, None, has_database=has_database)
@@ -236,6 +238,7 @@ def test_rate_leaves_out_more_of_the_time_in_calls_to_a_database(has_database, j
     assert MEASURE_RATE(prefetch) == pytest.approx(jobs_per_sec, rel=0.01)
 
 
+@pytest.mark.quick
 def test_long_job_ends_holding(monkeypatch):
     monkeypatch.setattr(auto_prefetch, "MIN_SHORT_JOBS", 2)
     monkeypatch.setattr(auto_prefetch, "longest_run_secs", max)  # each job is given as its duration

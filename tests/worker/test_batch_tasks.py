@@ -22,7 +22,6 @@ ACME = Scope.named("acme")
 SHOUT = hook_tasks.in_every_mode(hook_tasks.shout.function, **hook_tasks.SHOUT)
 TIMEOUT_SECS = 20
 LONG_SECS = 3600
-on_memory = pytest.mark.matrix(keep=["memory", "memory-*"])
 
 
 def recording(sizes, kind="embed", **settings):
@@ -42,7 +41,6 @@ def has_started(queue, job):
 
 
 @pytest.mark.parametrize("mode", SHOUT)
-@pytest.mark.matrix(keep=["memory-*", "*-worker-thread"])
 def test_each_job_has_its_own_outcome(queue, clock, run_jobs, mode):
     shout = SHOUT[mode]
     words = ["a", "permanent", "retry", "released", "transient", "unknown", "b"]
@@ -59,7 +57,6 @@ def test_each_job_has_its_own_outcome(queue, clock, run_jobs, mode):
 
 
 @pytest.mark.parametrize("mode", SHOUT)
-@pytest.mark.matrix(keep=["memory-*-thread", "memory-*-async"])
 def test_exception_fails_every_job(queue, run_jobs, mode):
     jobs = [SHOUT[mode].enqueue(queue, ACME, word) for word in ("a", "raise")]
     run_jobs(queue, SHOUT[mode])
@@ -68,13 +65,13 @@ def test_exception_fails_every_job(queue, run_jobs, mode):
         assert job.events[-1].detail.startswith("ConnectionError: the whole batch")
 
 
-@pytest.mark.matrix
 def test_dead_process_is_a_crash_of_every_job(queue, start_worker):
     jobs = [hook_tasks.shout.enqueue(queue, ACME, word) for word in ("a", "die")]
     assert start_worker(hook_tasks.shout).wait_idle()
     assert [(job.state, job.crashes) for job in stored(queue, jobs)] == [(JobState.PENDING, 1)] * 2
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("returned", "problem"), [([None], "1 items for 2 jobs"), (2, "int"), (b"ab", "bytes"), ({1: 2, 3: 4}, "dict")]
 )
@@ -86,6 +83,7 @@ def test_return_value_must_have_one_item_per_job(returned, problem):
     assert f"one result or exception per job, not {problem}" in jobs[1].events[-1].detail
 
 
+@pytest.mark.quick
 def test_result_that_cannot_be_kept_fails_only_its_job():
     queue = memory_queue()
     enqueue(queue, "x", 2)
@@ -98,7 +96,6 @@ def test_result_that_cannot_be_kept_fails_only_its_job():
     [({}, None), ({"concurrency": 1}, None), ({}, 1), ({"prefetch": 9}, None), ({"lanes": [Lane("e", ["e"], 2)]}, 3)],
     ids=["default", "one_slot", "task_limit", "prefetch", "lane"],
 )
-@pytest.mark.matrix(keep=["memory-*", "rocks-default", "served-default"])
 def test_batches_fill(queue, start_worker, settings, limit):
     sizes = []
     embed = recording(sizes, batch=64, batch_wait_secs=LONG_SECS, concurrency=limit)
@@ -109,7 +106,6 @@ def test_batches_fill(queue, start_worker, settings, limit):
     assert worker.counters.total("completed") == 192
 
 
-@on_memory
 def test_small_batches_fill_from_mixed_leases(queue, start_worker):
     sizes, singles = [], []
     tasks = [recording(sizes, kind, batch=3, batch_wait_secs=LONG_SECS) for kind in "ab"]
@@ -119,7 +115,6 @@ def test_small_batches_fill_from_mixed_leases(queue, start_worker):
     assert (sizes, len(singles)) == ([3] * 40, 60)
 
 
-@on_memory
 def test_collecting_batch_holds_one_slot_and_takes_later_jobs(queue, start_worker, wait_until):
     sizes, proceed = [], threading.Event()
     embed = recording(sizes, batch=64, batch_wait_secs=LONG_SECS)
@@ -133,7 +128,7 @@ def test_collecting_batch_holds_one_slot_and_takes_later_jobs(queue, start_worke
     proceed.set()
 
 
-@on_memory
+@pytest.mark.quick
 def test_busy_thread_does_not_starve_a_batch_task(queue, start_worker):
     order = []
     single = task("single")(lambda job: order.append("single"))
@@ -151,7 +146,6 @@ def test_partial_batch_starts_after_the_wait_and_wait_idle_includes_it(queue, st
     assert (sizes, queue.counts()[JobState.COMPLETED]) == ([5], 5)
 
 
-@on_memory
 def test_queue_limit_counts_each_job(queue, start_worker, wait_until):
     leased = []
     queue.set_limit("gpu", kinds="embed", running=5)
@@ -161,7 +155,6 @@ def test_queue_limit_counts_each_job(queue, start_worker, wait_until):
     assert max(leased) == 5
 
 
-@on_memory
 def test_stop_releases_collected_jobs(queue, start_worker, wait_until):
     sizes = []
     jobs = enqueue(queue, "embed", 3)
@@ -173,7 +166,6 @@ def test_stop_releases_collected_jobs(queue, start_worker, wait_until):
     assert sizes == []
 
 
-@on_memory
 @pytest.mark.parametrize(("concurrency", "slow_call"), [(4, 1), (1, 2)], ids=["first-lease", "top-up"])
 def test_stop_releases_batches_that_a_slow_lease_fills(queue, monkeypatch, wait_until, concurrency, slow_call):
     sizes, calls, is_joined = [], [], threading.Event()
@@ -200,7 +192,6 @@ def test_stop_releases_batches_that_a_slow_lease_fills(queue, monkeypatch, wait_
     assert sizes == []
 
 
-@on_memory
 def test_job_cancelled_while_collected_is_not_passed_to_the_handler(queue, clock, start_worker, wait_until):
     sizes = []
     cancelled, _ = enqueue(queue, "embed", 2)
@@ -215,7 +206,6 @@ def test_job_cancelled_while_collected_is_not_passed_to_the_handler(queue, clock
 
 
 @pytest.mark.parametrize("mode", SHOUT)
-@on_memory
 def test_cancelled_job_does_not_harm_the_others(queue, clock, start_worker, wait_until, mode):
     await_loss = hook_tasks.in_every_mode(hook_tasks.await_loss.function, batch=3, keeps_result=True)[mode]
     jobs = enqueue(queue, "await_loss", 3)
@@ -227,7 +217,6 @@ def test_cancelled_job_does_not_harm_the_others(queue, clock, start_worker, wait
     assert [job.result or job.dead_reason for job in stored(queue, jobs)] == [b"None", "cancelled", b"None"]
 
 
-@on_memory
 def test_stalled_job_fails_alone(queue, clock, start_worker, wait_until):
     @task("x", batch=2, progress_secs=10)
     def handler(jobs):
@@ -249,7 +238,6 @@ def test_stalled_job_fails_alone(queue, clock, start_worker, wait_until):
 
 @pytest.mark.parametrize("mode", SHOUT)
 @pytest.mark.parametrize("ending", ["timeout", "cancel_then_timeout", "stop"])
-@pytest.mark.matrix(keep=["memory-*-thread", "memory-*-async", "memory-cancel*-process"])
 def test_hung_handler_is_stopped(queue, clock, start_worker, wait_until, mode, ending):
     proceed = threading.Event()
 
@@ -282,7 +270,6 @@ def test_hung_handler_is_stopped(queue, clock, start_worker, wait_until, mode, e
     proceed.set()
 
 
-@on_memory
 def test_timeout_spares_completed_jobs_and_fails_the_rest_together(queue, clock, start_worker):
     @task("x", batch=40, timeout_secs=10)
     def handler(jobs):
@@ -358,7 +345,6 @@ def scalar(jobs, text: str): ...
         ({"batch": True}, print, "batch must be"),
         ({"batch_wait_secs": 1}, print, "requires a batch size"),
         ({"batch": 2, "batch_wait_secs": float("nan")}, print, "batch_wait_secs must be from 0 to 3600"),
-        ({"batch": 2, "codec": JSON}, lambda jobs, text="": None, "remove its default"),
         ({"batch": 2, "codec": TYPED}, scalar, r"annotate text as list\[...\]"),
     ],
 )
@@ -376,7 +362,6 @@ def test_exception_class_fails_its_job():
 
 @pytest.mark.parametrize("limit", ["timeout_secs", "progress_secs"])
 @pytest.mark.parametrize("batch", [None, 2])
-@on_memory
 def test_timeout_stops_a_handler_that_ignores_cancellation_of_its_jobs(queue, clock, start_worker, batch, limit):
     has_started, was_stopped, reasons = threading.Event(), threading.Event(), []
 
@@ -403,7 +388,6 @@ def test_timeout_stops_a_handler_that_ignores_cancellation_of_its_jobs(queue, cl
 
 @pytest.mark.parametrize("error", [ValueError, Permanent])
 @pytest.mark.parametrize("max_attempts", [2, 5])
-@pytest.mark.matrix(keep=["memory-*"])
 def test_retries_separate_the_job_that_fails_its_batch(make_queue, run_jobs, error, max_attempts):
     @task("insert", batch=50, batch_wait_secs=0, max_attempts=max_attempts)
     def insert(jobs):
@@ -434,7 +418,6 @@ def test_crashes_shrink_a_batch(clock, settings, sizes):
     assert (leased, {job.state for job in stored(queue, others)}) == (sizes, {JobState.COMPLETED})
 
 
-@on_memory
 def test_final_timeout_applies_only_to_a_job_that_runs_alone(make_queue, clock, start_worker):
     @task("embed", batch=3, batch_wait_secs=0, timeout_secs=10, retries_timeout=False)
     def embed(jobs):
@@ -448,7 +431,6 @@ def test_final_timeout_applies_only_to_a_job_that_runs_alone(make_queue, clock, 
     assert [(job.dead_reason, job.attempts) for job in stored(queue, jobs)] == [(None, 1), ("timeout", 2), (None, 1)]
 
 
-@on_memory
 def test_retried_job_does_not_join_a_large_batch(queue, run_jobs):
     sizes = []
     enqueue(queue, "embed", 6)

@@ -71,6 +71,7 @@ def test_results_and_failures_share_a_call_with_the_next_lease(queue, start_work
     assert [queue.get(ACME, job.job_id).result for job in jobs] == [b"1", None, b"3"]
 
 
+@pytest.mark.quick
 def test_cycle_is_one_call_with_every_feature(queue, start_worker, monkeypatch, wait_until):
     def hook(*job):
         yield
@@ -99,6 +100,7 @@ def test_batch_that_a_refill_opens_is_filled_and_started(queue, start_worker, mo
     assert (sizes, calls) == ([size], [(0, 1), (1, 1), (0, size - 1), (size, 0)])
 
 
+@pytest.mark.quick
 def test_no_job_is_held_beside_a_batch_task(queue, start_worker, monkeypatch):
     x, embed = task("x")(lambda job: None), task("embed", batch=8)(lambda jobs: None)
     monkeypatch.setattr(auto_prefetch, "MIN_SHORT_JOBS", 0)
@@ -180,6 +182,7 @@ def test_overdue_refill_releases_its_jobs(queue, start_worker, monkeypatch, wait
     assert transitions == ["enqueued", "leased", "released", "leased", "completed"]
 
 
+@pytest.mark.quick
 def test_results_above_the_batch_limit_are_written_in_parts(monkeypatch, wait_until):
     x = task("x", keeps_result=True)(lambda job: bytes(1 << 20))
     with memory_queue() as queue:
@@ -212,7 +215,6 @@ def test_slow_handlers_hold_only_their_own_jobs(queue, start_worker, wait_until)
     assert worker.counters.total("completed") == 200
 
 
-@pytest.mark.matrix
 def test_lane_whose_jobs_finish_at_once_does_not_starve_other_kinds(monkeypatch, wait_until):
     order, positions = count(), []
 

@@ -12,6 +12,8 @@ from telha_queue.errors import LeaseConflict
 from telha_queue.testing import run_due
 from telha_queue.worker import Job, task
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 

@@ -10,11 +10,12 @@ from telha_queue import JobState, Scope
 from telha_queue.worker import task
 from tests.polling import TIMEOUT_SECS
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 
 @pytest.mark.parametrize("timeout_secs", [None, 10], ids=["running", "timed out"])
-@pytest.mark.matrix(keep=["memory-*", "rocks-*"])
 def test_next_job_starts_when_the_cancelled_handler_returns(queue, clock, start_worker, wait_until, timeout_secs):
     jobs, finish = [], threading.Event()
 
@@ -41,7 +42,6 @@ def test_next_job_starts_when_the_cancelled_handler_returns(queue, clock, start_
     assert queue.wait(ACME, second.job_id, TIMEOUT_SECS).state == JobState.COMPLETED
 
 
-@pytest.mark.matrix(keep=["memory"])
 def test_shutdown_keeps_the_slot_until_the_cancelled_handler_returns(queue, clock, start_worker, wait_until):
     jobs, finish = [], threading.Event()
 

@@ -1,9 +1,13 @@
 """A worker follows settings that are stored after it was created."""
 
+import pytest
+
 from telha_queue import Scope
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Worker, task
 from tests.polling import wait_until
+
+pytestmark = pytest.mark.quick
 
 
 def run_failing_job(clock, **options):

@@ -14,6 +14,8 @@ from telha_queue.errors import InvalidArgument
 from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import JSON, MSGPACK, task
 
+pytestmark = pytest.mark.quick
+
 CYCLE = []
 CYCLE.append(CYCLE)
 

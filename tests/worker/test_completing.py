@@ -44,6 +44,7 @@ def test_completing_commits_everything_exactly_once(queue, start_worker, wait_un
         assert [event.transition for event in job.events] == ["enqueued", "leased", "completed"]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("lost_at", ["handled", "settled"])
 def test_crash_after_commit_leaves_job_completed(queue, clock, lost_at):
     queue.enqueue(ACME, "split", b"a")
@@ -56,6 +57,7 @@ def test_crash_after_commit_leaves_job_completed(queue, clock, lost_at):
     assert len(queue.list(ACME, kinds="index")) == 1
 
 
+@pytest.mark.quick
 def test_crash_before_commit_writes_nothing_until_retry(queue, clock):
     queue.enqueue(ACME, "split", b"a")
     with pytest.raises(WorkerLost):
@@ -68,6 +70,7 @@ def test_crash_before_commit_writes_nothing_until_retry(queue, clock):
     assert len(queue.data("pages").scan()) == len(queue.list(ACME, kinds="index")) == 1
 
 
+@pytest.mark.quick
 def test_completing_with_lost_lease_writes_nothing(queue):
     conflicts = []
 
@@ -154,7 +157,6 @@ def complete_in_process(job: Job) -> None:
 in_process = task("split", process=True)(complete_in_process)
 
 
-@pytest.mark.matrix
 def test_a_process_task_is_refused_before_its_block_runs(queue, start_worker, wait_until):
     job = queue.enqueue(ACME, "split", max_attempts=1)
     start_worker(in_process)

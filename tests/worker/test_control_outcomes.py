@@ -10,10 +10,11 @@ from telha_queue import Scope
 from telha_queue.config import WAKE_KIND
 from telha_queue.worker import task
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 
-@pytest.mark.matrix(keep=["memory*"])
 def test_timeout_of_a_control_job_is_written_at_once(queue, clock, start_worker):
     started, finish = threading.Event(), threading.Event()
 

@@ -10,6 +10,8 @@ from telha_queue.worker import Worker
 from telha_queue.worker.execution.event_loop import LoopExecutor
 from telha_queue.worker.processes import cpus
 
+pytestmark = pytest.mark.quick
+
 V1, V2 = "cgroup cgroup rw,cpu,cpuacct", "cgroup2 cgroup2 rw"
 
 

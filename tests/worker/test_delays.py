@@ -7,10 +7,10 @@ from decimal import Decimal
 import pytest
 
 from telha_queue.config import MAX_SECS
+from telha_queue.tasks.retry_classification import classify_exception
 from telha_queue.worker import ErrorRules, Released, Retry, Throttled
-from telha_queue.worker.retry_classification import classify_exception
 
-pytestmark = pytest.mark.parametrize("cls", [Retry, Released, Throttled])
+pytestmark = [pytest.mark.quick, pytest.mark.parametrize("cls", [Retry, Released, Throttled])]
 
 
 def delay_of(error):
@@ -42,5 +42,5 @@ def test_positional_number_stays_in_the_message(cls):
     assert "503" in str(cls(503))
 
 
-def test_id_as_a_message_does_not_postpone_the_job_for_years(cls):
-    assert delay_of(cls(123_456_789)) == (86_400 if cls is Throttled else cls.delay_secs)
+def test_positional_number_above_a_day_is_a_delay(cls):
+    assert delay_of(cls(172_800)) == (86_400 if cls is Throttled else 172_800)

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import pytest
+
 from telha_queue.job import JobState
 from telha_queue.scope import Scope
 from telha_queue.worker import JSON, Job, Worker, task
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 

@@ -90,7 +90,6 @@ def start(tmp_path, request):
 
 @pytest.mark.parametrize("place", ["service", "terminal"])
 @pytest.mark.parametrize("ending", ["timeout", "stop", "crash", "worker killed", "gil"])
-@pytest.mark.matrix(keep=["native-timeout-service"])
 def test_descendants_die_with_the_task_process(start, ending, place):
     program, _, worker, pids = start(ending, place == "terminal")
     if ending in ("timeout", "stop"):
@@ -104,7 +103,6 @@ def test_descendants_die_with_the_task_process(start, ending, place):
         assert state(worker) not in "TZ"
 
 
-@pytest.mark.matrix
 def test_subprocess_reads_the_terminal_and_receives_ctrl_c(start, tmp_path):
     _, master, _, pids = start("read", True)
     assert (tmp_path / "line").read_text() == "typed\n"
@@ -113,7 +111,6 @@ def test_subprocess_reads_the_terminal_and_receives_ctrl_c(start, tmp_path):
     wait_until(lambda: state(pids["child"]) == "Z")
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("place", ["service", "terminal"])
 def test_handler_can_start_its_own_session(start, place):
     program, _, _, pids = start("setsid", place == "terminal")

@@ -16,7 +16,7 @@ from unittest.mock import Mock
 import pytest
 
 from telha_queue import App, JobState, Queue, Scope
-from telha_queue.errors import ConfigError, LeaseConflict, StorageError, UnsupportedByEngine
+from telha_queue.errors import ConfigError, LeaseConflict, PermissionDenied, StorageError
 from telha_queue.server.access import Permission
 from telha_queue.worker import Worker, task
 from telha_queue.worker.leasing import lock_file, reclaimer
@@ -138,12 +138,11 @@ def test_only_the_end_of_the_worker_and_its_task_processes_is_proof(request, tmp
         wait_until(lambda: queue.check_leases([late]) == ["lost"])
 
 
-@pytest.mark.matrix
 @pytest.mark.timeout(600)  # it may compile that release
-def test_lock_file_of_release_0_4_is_proof(request, tmpfs_path):
+def test_lock_file_of_previous_release_is_proof(request, tmpfs_path):
     """A lock file names its own inode and boot, so the tests cannot keep a stored one."""
     request.addfinalizer(lambda: end_owners(tmpfs_path))
-    env = environment(build_release("144b3ad6"))
+    env = environment(build_release())
     command = [sys.executable, Path(__file__).with_name("doomed_worker.py"), tmpfs_path / "jobs"]
     with closing(App(tmpfs_path / "jobs")) as app, subprocess.Popen(command, stdout=subprocess.PIPE, env=env) as old:
         try:
@@ -156,6 +155,7 @@ def test_lock_file_of_release_0_4_is_proof(request, tmpfs_path):
         assert leased_after_search(app.queue) == 0
 
 
+@pytest.mark.quick
 def test_other_holders_with_the_same_worker_id_and_process_id_keep_their_leases(queue, busy_worker):
     dead = busy_worker(concurrency=1)
     busy_worker(concurrency=1)
@@ -193,6 +193,7 @@ def test_search_for_a_late_commit_slows_down_and_ends(queue, busy_worker, monkey
     assert not [*path.parent.iterdir()]
 
 
+@pytest.mark.quick
 def test_live_worker_that_shares_a_generated_id_keeps_its_leases(queue, busy_worker):
     dead = busy_worker(concurrency=1, worker_id=None)
     busy_worker(concurrency=1, worker_id=dead.worker_id)
@@ -224,13 +225,14 @@ def test_token_finds_only_its_own_unlisted_leases(busy_worker, make_app, jobs, e
     assert jobs.check_leases([listed, *unlisted]) == ["lost", status, "held"]
 
 
-@pytest.mark.parametrize("reason", ["a copy", "older server", "a week ago"])
+@pytest.mark.quick
+@pytest.mark.parametrize("reason", ["a copy", "denied", "a week ago"])
 def test_file_that_is_discarded_unused_is_logged(queue, busy_worker, monkeypatch, caplog, reason):
     path = unlock(busy_worker(worker_id=None))
     if reason == "a copy":
         replace_with_copy(path)
-    elif reason == "older server":
-        monkeypatch.setattr(Queue, "check_leases", Mock(side_effect=UnsupportedByEngine(reason)))
+    elif reason == "denied":
+        monkeypatch.setattr(Queue, "check_leases", Mock(side_effect=PermissionDenied(reason)))
     else:
         os.utime(path, (0, 0))
         LockDirectory.open(queue).remove_stale()
@@ -240,6 +242,7 @@ def test_file_that_is_discarded_unused_is_logged(queue, busy_worker, monkeypatch
     assert not path.exists()
 
 
+@pytest.mark.quick
 def test_prefetched_jobs_are_reclaimed(queue, busy_worker):
     unlock(busy_worker(3, concurrency=1, prefetch=2))
     search(queue)
@@ -259,6 +262,7 @@ def replace_with_copy(path):
     os.replace(shutil.copy(path, path.with_suffix(".copy")), path)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     "damage",
     [Path.unlink, replace_with_copy, lambda path: os.truncate(path, 0), lambda path: shutil.rmtree(path.parent)],
@@ -299,10 +303,8 @@ def test_lease_taken_on_a_full_disk_is_listed_later(queue, busy_worker, monkeypa
     assert leased_after_search(queue) == 0
 
 
-@pytest.mark.parametrize(("error", "remaining"), [(StorageError("down"), 0), (UnsupportedByEngine("older"), 1)])
-def test_search_is_repeated_after_an_outage_but_not_for_an_older_server(
-    queue, busy_worker, monkeypatch, error, remaining
-):
+@pytest.mark.parametrize(("error", "remaining"), [(StorageError("down"), 0), (PermissionDenied("denied"), 1)])
+def test_search_is_repeated_after_an_outage_but_not_after_a_denial(queue, busy_worker, monkeypatch, error, remaining):
     unlock(busy_worker())
     with monkeypatch.context() as patch:
         patch.setattr(Queue, "check_leases", Mock(side_effect=error))
@@ -310,6 +312,7 @@ def test_search_is_repeated_after_an_outage_but_not_for_an_older_server(
     assert leased_after_search(queue) == remaining
 
 
+@pytest.mark.quick
 def test_stop_with_unwritten_outcomes_is_no_proof(queue, busy_worker, monkeypatch):
     worker = busy_worker()
     monkeypatch.setattr(worker._writer, "put", Mock())

@@ -10,9 +10,9 @@ import pytest
 
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError
+from telha_queue.tasks.outcome import DONE
 from telha_queue.worker import Job, task
 from telha_queue.worker.execution import event_loop
-from telha_queue.worker.execution.outcome import DONE
 
 ACME = Scope.named("acme")
 
@@ -34,6 +34,7 @@ def test_prefetched_async_jobs_run(queue, start_worker):
     assert worker.load()["general"].used == 0
 
 
+@pytest.mark.quick
 def test_handler_cancelled_before_its_first_step_fails(queue, start_worker):
     @task("x", max_attempts=1)
     async def x(job: Job) -> None:
@@ -61,6 +62,7 @@ def test_any_number_of_prefetched_jobs_may_skip_their_handlers(queue, start_work
     assert worker.counters.total("completed") == 1000
 
 
+@pytest.mark.quick
 def test_outcome_is_written_before_another_handler_blocks_the_loop(queue, start_worker, wait_until):
     proceed = threading.Event()
 
@@ -77,6 +79,7 @@ def test_outcome_is_written_before_another_handler_blocks_the_loop(queue, start_
     proceed.set()
 
 
+@pytest.mark.quick
 def test_blocked_loop_does_not_delay_threads_or_shutdown(queue, start_worker, wait_until):
     started, proceed = threading.Event(), threading.Event()
 

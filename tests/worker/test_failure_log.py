@@ -45,16 +45,11 @@ in_process = task("x", process=True)(culprit)
     [
         (task("x")(culprit), b""),
         (task("x")(coroutine), b""),
-        *(
-            pytest.param(*case, marks=pytest.mark.matrix)
-            for case in [
-                (task("x")(culprit), b"wait"),
-                (task("x")(coroutine), b"wait"),
-                (task("x")(coroutine), b"await"),
-                (in_process, b""),
-                (in_process, b"hold the GIL"),
-            ]
-        ),
+        (task("x")(culprit), b"wait"),
+        (task("x")(coroutine), b"wait"),
+        (task("x")(coroutine), b"await"),
+        (in_process, b""),
+        (in_process, b"hold the GIL"),
     ],
 )
 def test_record_has_place_job_and_next_retry(queue, clock, start_worker, wait_until, caplog, handler, payload):
@@ -74,6 +69,7 @@ def test_record_has_place_job_and_next_retry(queue, clock, start_worker, wait_un
     assert not worker._executor.telemetry.open
 
 
+@pytest.mark.quick
 def test_storm_is_bounded_but_hides_no_other_error(queue, start_worker, caplog, monkeypatch):
     monkeypatch.setattr(failure_log, "MAX_LINES", 5)
     common, rare = task("common")(culprit), task("rare")(culprit)
@@ -86,7 +82,6 @@ def test_storm_is_bounded_but_hides_no_other_error(queue, start_worker, caplog, 
     assert "7 more failed attempts" in caplog.text
 
 
-@pytest.mark.matrix
 def test_sentry_gets_one_event_per_dead_job(tmp_path):
     pytest.importorskip("sentry_sdk")
     program = Path(__file__).with_name("sentry_program.py")  # Sentry patches the standard library for good
@@ -98,6 +93,7 @@ def test_sentry_gets_one_event_per_dead_job(tmp_path):
     ] + [["thread", "KeyError", True, ["started", "telha.kind", f"thread {n}"]] for n in (1, 2)]
 
 
+@pytest.mark.quick
 def test_error_that_cannot_be_formatted_is_logged(queue, start_worker, wait_until, caplog):
     class ApiError(Exception):
         def __getattr__(self, name):
@@ -113,6 +109,7 @@ def test_error_that_cannot_be_formatted_is_logged(queue, start_worker, wait_unti
     assert "ApiError" in caplog.text
 
 
+@pytest.mark.quick
 def test_without_logging_only_the_failing_line_is_printed(queue, start_worker, wait_until, monkeypatch, capsys):
     monkeypatch.setattr(failure_log.log, "propagate", False)
     handler = task("x")(culprit)

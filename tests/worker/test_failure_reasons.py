@@ -6,11 +6,13 @@ import pytest
 
 from telha_queue import Scope
 from telha_queue.errors import PayloadTooLarge, PermissionDenied
+from telha_queue.tasks.outcome import MAX_ERROR_CHARACTERS, Requeued, failure_of, format_error
+from telha_queue.tasks.retry_classification import classify_exception
 from telha_queue.testing import run_due
 from telha_queue.worker import ErrorRules, Job, Permanent, Released, Retry, task
-from telha_queue.worker.execution.outcome import MAX_ERROR_CHARACTERS, Requeued, failure_of, format_error
 from telha_queue.worker.processes import pipe
-from telha_queue.worker.retry_classification import classify_exception
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 STRICT = ErrorRules(unknown="dead")

@@ -7,6 +7,8 @@ from telha_queue.errors import ConfigError
 from telha_queue.schedules import set_schedule
 from telha_queue.worker import Worker, task
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 

@@ -61,6 +61,7 @@ def test_job_with_a_busy_pool_drains_after_a_signal_to_the_worker():
     assert output.splitlines() == ["10", "0 completed"]
 
 
+@pytest.mark.quick
 def test_sigterm_straight_after_the_fork_ends_the_child():
     def terminate_child():
         child = FORK.Process(target=signal.pause)
@@ -97,7 +98,6 @@ def test_fork_keeps_only_the_programs_listeners(tmp_path, address):
             health.stop()
 
 
-@pytest.mark.matrix
 @pytest.mark.linux(tool="SO_ACCEPTCONN")
 @pytest.mark.parametrize("address", ["127.0.0.1:0", "unix:{}/grpc"])
 def test_fork_keeps_no_listener_of_a_server(tmp_path, address):

@@ -20,12 +20,13 @@ import pytest
 
 from telha_queue import App, Scope, current_job
 from telha_queue.errors import JobError
+from telha_queue.tasks import job
+from telha_queue.tasks.codecs.typed import TypedCodec
+from telha_queue.tasks.task import task
 from telha_queue.testing import memory_queue
-from telha_queue.worker import Worker, job
+from telha_queue.worker import Worker
 from telha_queue.worker.execution.running_job import ProgressThrottle
 from telha_queue.worker.processes.child_process import _Channel, _ChildJob
-from telha_queue.worker.task import task
-from telha_queue.worker.typed import TypedCodec
 from tests.polling import TIMEOUT_SECS
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
@@ -134,6 +135,7 @@ def test_fork_builds_a_codec_while_another_thread_does(monkeypatch):
         assert succeeds_in_fork(lambda: TypedCodec(render, ["number"])._arguments)
 
 
+@pytest.mark.quick
 def test_library_avoids_the_cached_property_that_has_a_lock():
     for name, module in sys.modules.copy().items():
         if name.startswith("telha_queue.") and name.split(".")[1] not in ("doctor", "server"):  # they run no handlers
@@ -152,7 +154,6 @@ def test_fork_waits_for_a_lost_lease():
         assert succeeds_in_fork(lambda: job.Lost().wait(0))
 
 
-@pytest.mark.matrix
 def test_fork_completes_its_job_while_output_is_being_written(shared_path):
     app, outcomes = App(shared_path), queue.SimpleQueue()
 
@@ -210,7 +211,6 @@ with memory_queue() as queue:
 """
 
 
-@pytest.mark.matrix
 def test_fork_does_not_repeat_the_import_that_runs_the_worker(tmp_path):
     (tmp_path / "service.py").write_text(RUNS_ON_IMPORT)
     assert subprocess.check_output([sys.executable, "-c", "import service"], cwd=tmp_path, text=True) == "0\n"

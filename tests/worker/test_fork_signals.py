@@ -56,7 +56,6 @@ def exit_code(child):
     return child.exitcode
 
 
-@pytest.mark.matrix(keep=["TERM"])
 @pytest.mark.parametrize("name", ["TERM", "INT", "HUP"])
 def test_only_the_parent_ends_a_fork_while_the_worker_is_stopping(name):
     with ShutdownSignals() as signals, fork() as child:
@@ -67,7 +66,6 @@ def test_only_the_parent_ends_a_fork_while_the_worker_is_stopping(name):
         assert exit_code(child) == -signal.SIGTERM
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(("name", "code"), [("TERM", -signal.SIGTERM), ("HUP", -signal.SIGHUP), ("INT", 1)])
 @pytest.mark.usefixtures("default_sigint")
 def test_any_signal_ends_a_fork_of_a_running_worker(name, code):
@@ -80,7 +78,6 @@ def test_any_signal_ends_a_fork_of_a_running_worker(name, code):
         signal.signal(signal.SIGHUP, previous)
 
 
-@pytest.mark.matrix
 def test_fork_that_outlives_the_worker_can_be_ended_again():
     signals = ShutdownSignals().__enter__()
     with fork() as child:
@@ -90,7 +87,6 @@ def test_fork_that_outlives_the_worker_can_be_ended_again():
         assert child.exitcode == -signal.SIGTERM
 
 
-@pytest.mark.matrix
 def test_programs_handler_gets_the_parents_signal_before_the_groups():
     previous = signal.signal(signal.SIGTERM, lambda *_: os._exit(5))
     try:
@@ -104,7 +100,6 @@ def test_programs_handler_gets_the_parents_signal_before_the_groups():
         signal.signal(signal.SIGTERM, previous)
 
 
-@pytest.mark.matrix(keep=["TERM"])
 @pytest.mark.parametrize("name", ["TERM", "INT"])
 @pytest.mark.usefixtures("default_sigint")
 def test_postponed_signal_takes_effect_when_the_worker_has_stopped(name):
@@ -129,7 +124,6 @@ def run_stopping_worker(connection):
         signal.pause()
 
 
-@pytest.mark.matrix
 def test_postponed_signal_takes_effect_when_the_worker_dies():
     ours, theirs = FORK.Pipe()
     worker = FORK.Process(target=run_stopping_worker, args=[theirs])
@@ -145,7 +139,6 @@ def test_postponed_signal_takes_effect_when_the_worker_dies():
     assert has_ended
 
 
-@pytest.mark.matrix
 def test_parents_signal_that_the_kernel_merges_with_the_groups_is_not_lost():
     signals = ShutdownSignals().__enter__()
     try:
@@ -161,6 +154,7 @@ def test_parents_signal_that_the_kernel_merges_with_the_groups_is_not_lost():
         signals.__exit__()
 
 
+@pytest.mark.quick
 @pytest.mark.usefixtures("default_sigint")
 def test_lifespans_fork_gets_ctrl_c_during_the_drain():
     with closing(StopNotice()) as notice, protecting_forks(notice), fork() as child:
@@ -254,7 +248,6 @@ def process():
 """
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("kind", "options"), [("thread", ""), ("coroutine", ""), ("process", ""), ("thread", "--processes 2")]
 )
@@ -289,7 +282,6 @@ def start():
 """
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("is_process", [False, True])
 def test_resource_may_close_signalled_forks_or_wait_for_them(shared_path, tmp_path, is_process):
     (tmp_path / "tasks.py").write_text(f"PATH, IS_PROCESS = {str(shared_path)!r}, {is_process}{JOINS_AT_EXIT}")
@@ -333,7 +325,6 @@ def compute():
 """
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("resource", "options"), [("sync_pool", ""), ("async_pool", ""), ("sync_pool", "--processes 2")]
 )

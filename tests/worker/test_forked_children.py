@@ -45,7 +45,6 @@ def fork():
 
 @pytest.mark.parametrize("ending", ENDINGS)
 @pytest.mark.parametrize("mode", ["thread", "coroutine", "batch", "to_thread", "middleware"])
-@pytest.mark.matrix(keep=["*-thread-*", "*-coroutine-return", "worker-*-exit"])
 def test_child_exits_with_its_own_status(queue, run_jobs, fork, tmp_path, mode, ending):
     async def coroutine(job):
         await asyncio.to_thread(fork, ending) if mode == "to_thread" else fork(ending)
@@ -106,7 +105,6 @@ def test_child_of_a_step_does_not_continue_the_workflow(fork, tmp_path, is_async
     assert (fork.codes, os.listdir(steps)) == ([0], [str(os.getpid())])
 
 
-@pytest.mark.matrix
 def test_child_of_a_process_task_exits_with_its_own_status(queue, start_worker):
     jobs = [worker_tasks.fork_child.enqueue(queue, Scope.SYSTEM, ending) for ending in ENDINGS]
     assert start_worker(worker_tasks.fork_child, processes=1).wait_idle()

@@ -55,6 +55,7 @@ def test_a_full_limit_is_shown_until_it_has_room(wait_until, jobs, lanes, load):
         wait_until(lambda: loads(queue) == ["0 of 4"])
 
 
+@pytest.mark.quick
 def test_the_status_line_names_a_full_limit(monkeypatch):
     is_shown = threading.Event()
     monkeypatch.setattr(sys.stderr, "isatty", lambda: True)
@@ -66,7 +67,6 @@ def test_the_status_line_names_a_full_limit(monkeypatch):
     assert is_shown.is_set()
 
 
-@pytest.mark.matrix
 def test_a_full_process_pool_is_shown(queue, start_worker, wait_until):
     for _ in range(2):
         hang_forever.enqueue(queue, ACME)

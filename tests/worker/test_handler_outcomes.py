@@ -10,6 +10,8 @@ import pytest
 from telha_queue import App, JobState
 from telha_queue.worker import ErrorRules
 
+pytestmark = pytest.mark.quick
+
 
 def resource():
     yield object()
@@ -91,8 +93,8 @@ def test_hooks_do_not_change_the_outcome(ending, hooks, is_async):
 
 @both_functions
 @pytest.mark.parametrize("hooks", HOOKS)
-def test_rules_classify_a_cancellation_only_in_a_def_task_without_hooks(hooks, is_async):
-    expected = CANCELLED if is_async or HOOKS[hooks] else (JobState.DEAD, "CancelledError")
+def test_rules_classify_a_cancellation_only_in_a_def_task(hooks, is_async):
+    expected = CANCELLED if is_async else (JobState.DEAD, "CancelledError")
     assert outcome_of(cancelled, int, is_async, rules=ErrorRules(unknown="dead"), **HOOKS[hooks]) == expected
 
 

@@ -13,6 +13,8 @@ from telha_queue.errors import ConfigError
 from telha_queue.worker import Job, task
 from telha_queue.worker.monitoring.status_client import fetch_status
 
+pytestmark = pytest.mark.quick
+
 
 @task("noop")
 def noop(job: Job) -> None: ...
@@ -46,7 +48,6 @@ def test_unusable_path_leaks_no_keeper(queue, start_worker, tmp_path, name):
     assert not queue._keepers
 
 
-@pytest.mark.matrix(keep=["memory"])
 def test_methods_and_query_strings(start_worker):
     address, replies = start_worker(noop, health="127.0.0.1:0")._health.address, []
     for method, path in (("GET", "/healthz?probe=1"), ("HEAD", "/readyz"), ("HEAD", "/other"), ("POST", "/healthz")):

@@ -8,8 +8,6 @@ from telha_queue import Queue
 from telha_queue.config import MAX_INLINE_BYTES, MAX_KIND_BYTES
 from telha_queue.engines.postgres import lease_checks
 from telha_queue.engines.postgres.reads import Reads
-from telha_queue.shared.service import Service
-from telha_queue.wire.features import FEATURES, HOLDERS_FEATURE
 from telha_queue.worker.leasing.lock_file import Search
 from telha_queue.worker.leasing.reclaimer import Reclaimer
 from tests.server.conftest import ACME, GLOBEX
@@ -48,24 +46,9 @@ def test_only_the_jobs_of_the_holder_are_read(served, monkeypatch):
             queue.extend(taken_over)
     read_row = Mock(wraps=lease_checks.read_row)
     monkeypatch.setattr(lease_checks, "read_row", read_row)
-    monkeypatch.setattr("telha_queue.facade.held_leases._PAGE_JOBS", 2)
+    monkeypatch.setattr("telha_queue.engines.interface._HELD_PAGE_JOBS", 2)
     monkeypatch.delattr(Queue, "list")
     monkeypatch.delattr(Reads, "list")
     assert found(client, ACME) == as_found(*own)
     assert {call.args[0][0] for call in read_row.call_args_list} <= {job.job_id.bytes for job in own}
     assert found(client, None) == as_found(*own, foreign)
-
-
-@pytest.fixture
-def older_release(monkeypatch):
-    routes = Service._routes
-    monkeypatch.setattr(Service, "_routes", lambda self: {k: v for k, v in routes(self).items() if k != "held_leases"})
-    monkeypatch.setattr("telha_queue.server.grpc.dispatcher.FEATURES", {*FEATURES} - {HOLDERS_FEATURE})
-
-
-@pytest.mark.parametrize("served", ["rocks-grpc", "rocks-owner"], indirect=True)
-def test_older_server_or_owner_lists_all_leases(older_release, served, monkeypatch):
-    queue, client = served
-    own, _ = lease(queue, "dead"), lease(queue, "other")
-    monkeypatch.setattr(client, "list", listing := Mock(wraps=client.list))
-    assert (found(client, ACME), listing.called) == (as_found(own), True)

@@ -15,6 +15,8 @@ from telha_queue.errors import ConfigError
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Worker, task
 
+pytestmark = pytest.mark.quick
+
 
 def handle(job):
     pass

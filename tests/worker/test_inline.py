@@ -11,6 +11,8 @@ from telha_queue.errors import ConfigError
 from telha_queue.testing import WorkerLost, memory_queue, run_due
 from telha_queue.worker import Job, task
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 

@@ -79,6 +79,7 @@ def test_process_timeout_starts_after_import(queue, clock, start_worker, wait_un
     assert ("did not start within 300 s" if hangs else "ran longer than 2") in queue.list()[0].last_error
 
 
+@pytest.mark.quick
 def test_coroutine_timeout_excludes_waiting_for_the_loop(queue, clock, start_worker, wait_until):
     proceed, started = threading.Event(), threading.Event()
 
@@ -115,6 +116,7 @@ def test_every_coroutine_gets_a_thread(queue, start_worker):
     assert queue.counts()[JobState.COMPLETED] == 40
 
 
+@pytest.mark.quick
 def test_hung_loop_threads_are_replaced_and_reported(queue, clock, start_worker, wait_until, monkeypatch):
     monkeypatch.setattr(event_loop, "CANCEL_TIMEOUT_SECS", 0)
     monkeypatch.setattr("telha_queue.worker.execution.event_loop.usable_cpus", lambda: 1)  # 6 threads at concurrency=1
@@ -140,6 +142,7 @@ def test_hung_loop_threads_are_replaced_and_reported(queue, clock, start_worker,
     assert worker.is_healthy
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("queued_first", [False, True])
 def test_full_pool_replaces_an_abandoned_thread(queued_first):
     started = SimpleQueue()

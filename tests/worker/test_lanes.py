@@ -4,15 +4,19 @@ from __future__ import annotations
 
 import threading
 from collections import Counter
+from contextlib import closing
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from telha_queue import Exact, Scope
+from telha_queue import App, Exact, Flow, Scope
 from telha_queue.errors import ConfigError
 from telha_queue.worker import Job, task
 from telha_queue.worker.lanes import Lane, Permits
+from tests.polling import TIMEOUT_SECS
+
+pytestmark = pytest.mark.quick
 
 KINDS = ("a", "b", "c")
 
@@ -23,7 +27,8 @@ def lane_settings(draw):
         Lane(kind, [kind], draw(st.integers(1, 4)), borrow=draw(st.booleans()))
         for kind in draw(st.sets(st.sampled_from(KINDS[:2])))
     ]
-    return lanes, sum(lane.reserved for lane in lanes) + draw(st.integers(0 if lanes else 1, 4))
+    min_general = 0 if any(lane.borrow for lane in lanes) else 1
+    return lanes, sum(lane.reserved for lane in lanes) + draw(st.integers(min_general, 4))
 
 
 class Simulation:
@@ -140,7 +145,22 @@ def test_invalid_lane_settings_are_rejected(concurrency, lanes):
         Permits(concurrency, lanes, KINDS)
 
 
-@pytest.mark.parametrize(("reserved", "borrow", "warns"), [(2, False, True), (2, True, False), (1, False, False)])
-def test_warns_of_kinds_without_a_permit(caplog, reserved, borrow, warns):
-    Permits(2, [Lane("mail", ["mail"], reserved, borrow)], ["mail", "report"])
-    assert ("jobs of report will never run" in caplog.text) == warns
+def test_kind_without_a_permit_is_rejected():
+    with pytest.raises(ConfigError, match="jobs of report would never run; raise concurrency"):
+        Permits(2, [Lane("mail", ["mail"], 2)], ["mail", "report"])
+    for lane in Lane("mail", ["mail"], 2, borrow=True), Lane("mail", ["mail"], 1):
+        permits = Permits(2, [lane], ["mail", "report"])
+        assert permits.available(permits.general) > 0
+
+
+def test_control_jobs_run_although_lanes_reserve_every_permit(tmp_path):
+    app = App(tmp_path / "jobs")
+
+    @app.workflow
+    def approval(flow: Flow) -> str:
+        return flow.wait("answer")
+
+    with closing(app), app.worker(concurrency=1, lanes=[Lane("flows", ["approval"], 1)]):
+        handle = approval.enqueue()
+        handle.signal("answer", "yes")
+        assert handle.result(TIMEOUT_SECS) == "yes"

@@ -6,6 +6,8 @@ from telha_queue import QueueConfig, Scope
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Job, Retry, Worker, task
 
+pytestmark = pytest.mark.quick
+
 
 @task("thread", max_attempts=2, keeps_result=True)
 def in_thread(job: Job) -> bytes:
@@ -20,13 +22,9 @@ def in_process(job: Job) -> bytes:
 
 
 @pytest.mark.parametrize("declared", [in_thread, in_process], ids=["thread", "process"])
-@pytest.mark.parametrize(("applies", "default"), [(False, b"3"), (True, b"2")])
-def test_last_attempt(declared, applies, default):
+def test_last_attempt(declared):
     scope = Scope.named("acme")
-    with (
-        memory_queue(QueueConfig(max_attempts=3)) as queue,
-        Worker(queue, tasks=[declared], applies_max_attempts=applies),
-    ):
-        for limit, expected in (None, default), (4, b"4"):
+    with memory_queue(QueueConfig(max_attempts=3)) as queue, Worker(queue, tasks=[declared]):
+        for limit, expected in (None, b"2"), (4, b"4"):
             job = queue.enqueue(scope, declared.kind, b"", max_attempts=limit)
             assert queue.wait(scope, job.job_id, 60).result == expected

@@ -40,6 +40,7 @@ def test_lease_whose_row_was_locked_during_the_pass_is_recovered(postgres_url, c
         assert queue.lease_next(ACME, worker_id="w")
 
 
+@pytest.mark.quick
 def test_lease_that_expires_and_is_reaped_during_a_check_is_recovered(clock, monkeypatch):
     queue = memory_queue(clock=clock)
     recovery = watch_abandoned_lease(queue)
@@ -56,6 +57,7 @@ def test_lease_that_expires_and_is_reaped_during_a_check_is_recovered(clock, mon
     assert queue.lease_next(ACME, worker_id="w")
 
 
+@pytest.mark.quick
 def test_lease_reaped_with_a_shorter_grace_period_is_recovered(clock):
     reaper = memory_queue(clock=clock)
     queue = Queue(reaper._engine, reaper.config.replace(lease_grace_secs=60), clock)
@@ -66,6 +68,7 @@ def test_lease_reaped_with_a_shorter_grace_period_is_recovered(clock):
     assert queue.lease_next(ACME, worker_id="w")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("grace_secs", "preset"), [(1, None), (0, "fail-fast")])
 def test_poll_does_not_wait_for_the_rest_of_a_reaper_pass(clock, monkeypatch, wait_until, grace_secs, preset):
     queue = memory_queue(QueueConfig(lease_grace_secs=grace_secs, backoff_base_secs=60 if preset else 0), clock=clock)

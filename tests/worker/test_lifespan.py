@@ -17,7 +17,6 @@ ACME = Scope.named("acme")
 ACT = hook_tasks.in_every_mode(hook_tasks.act.function, codec=JSON, keeps_result=True)
 LIFESPAN = {"pool": hook_tasks.pool, "client": hook_tasks.client}
 STEPS = ["open pool", "open client", "close client", "close pool"]
-on_memory = pytest.mark.matrix(keep=["memory", "memory-*"])
 
 
 def steps(caplog, pid=None):
@@ -25,7 +24,6 @@ def steps(caplog, pid=None):
 
 
 @pytest.mark.parametrize("mode", ACT)
-@on_memory
 def test_resources_open_once_per_process(queue, run_jobs, caplog, mode):
     jobs = [ACT[mode].enqueue(queue, ACME, "return") for _ in range(3)]
     run_jobs(queue, ACT[mode], lifespan=LIFESPAN)
@@ -35,7 +33,6 @@ def test_resources_open_once_per_process(queue, run_jobs, caplog, mode):
     assert steps(caplog) == STEPS
 
 
-@on_memory
 def test_resources_enclose_every_lease_and_outcome(queue, run_jobs):
     states = []
 
@@ -49,7 +46,6 @@ def test_resources_enclose_every_lease_and_outcome(queue, run_jobs):
     assert states == [JobState.PENDING, JobState.COMPLETED]
 
 
-@on_memory
 def test_async_resources_share_the_loop_of_async_handlers(queue, run_jobs):
     loops = []
 
@@ -73,7 +69,7 @@ def test_async_resources_share_the_loop_of_async_handlers(queue, run_jobs):
     assert loops == [loops[0]] * 4
 
 
-@on_memory
+@pytest.mark.quick
 def test_cancelled_handlers_unwind_before_resources_close(queue, start_worker):
     order, started = [], threading.Event()
 
@@ -108,7 +104,6 @@ async def broken_async():
 
 
 @pytest.mark.parametrize("factory", [broken, broken_async])
-@on_memory
 def test_failure_to_open_stops_the_start(queue, run_jobs, caplog, factory):
     job = queue.enqueue(ACME, "act")
     with pytest.raises(ConfigError, match="cannot open lifespan resource 'db': OSError: connection refused"):
@@ -117,6 +112,7 @@ def test_failure_to_open_stops_the_start(queue, run_jobs, caplog, factory):
     assert len(queue.find(job.job_id).events) == 1
 
 
+@pytest.mark.quick
 def test_rejected_start_closes_the_resources(monkeypatch, caplog):
     def deny(scope):
         raise PermissionDenied("no lease permission")
@@ -130,7 +126,6 @@ def test_rejected_start_closes_the_resources(monkeypatch, caplog):
     worker.stop()
 
 
-@pytest.mark.matrix
 def test_failure_to_open_in_a_child_is_retried(queue, clock, start_worker, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (marker := Path(f"no-pool-for-children-of-{os.getpid()}")).touch()
@@ -144,6 +139,7 @@ def test_failure_to_open_in_a_child_is_retried(queue, clock, start_worker, tmp_p
     assert queue.find(job.job_id).state is JobState.COMPLETED
 
 
+@pytest.mark.quick
 def test_failure_to_close_is_logged_and_the_others_still_close(caplog, monkeypatch):
     def raises():
         yield

@@ -18,6 +18,8 @@ from tests.server.conftest import jobs as jobs
 from tests.server.conftest import serve as serve
 from tests.server.conftest import tokens as tokens
 
+pytestmark = pytest.mark.quick
+
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 work = task("work", cost=10)(lambda job: None)
 
@@ -38,7 +40,6 @@ def hold_back(queue, rule):
 
 
 @pytest.mark.parametrize("rule", ["cost_rate", "rate", "cooldown", "pause", "throttle"])
-@pytest.mark.matrix(keep=["memory-*", "*-cost_rate"])
 def test_worker_waits_for_a_held_job_and_wakes_for_it(queue, clock, start_worker, wait_until, rule):
     hold_back(queue, rule)
     worker = start_worker(work)
@@ -88,7 +89,6 @@ def test_run_rejects_a_token_that_cannot_look_for_limited_jobs(serve, tokens, tm
         worker.stop()
 
 
-@pytest.mark.matrix(keep=["memory", "rocks"])
 def test_worker_warns_once_of_its_oversized_jobs(queue, start_worker, wait_until, monkeypatch, caplog):
     monkeypatch.setattr(limited_backlog, "_OVERSIZED_CHECK_SECS", 0)
     for name, scope, kind in [("a kind", ACME, "other"), ("a scope", GLOBEX, "work"), ("own", ACME, "work")]:

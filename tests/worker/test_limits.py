@@ -78,6 +78,7 @@ def test_prefetch_is_suspended_while_a_rate_applies(queue, start_worker, wait_un
         finish.set()
 
 
+@pytest.mark.quick
 def test_idle_worker_wakes_when_the_rate_allows(queue, clock, start_worker, wait_until):
     work = task("work")(lambda job: None)
     queue.set_limit("slow", rate=(2, 60))
@@ -88,6 +89,7 @@ def test_idle_worker_wakes_when_the_rate_allows(queue, clock, start_worker, wait
     wait_until(lambda: queue.counts()[JobState.COMPLETED] == 4)
 
 
+@pytest.mark.quick
 def test_job_is_retried_when_its_follow_up_does_not_fit(queue, clock):
     @task("parent")
     def parent(job: Job) -> None:
@@ -105,6 +107,7 @@ def test_job_is_retried_when_its_follow_up_does_not_fit(queue, clock):
     assert [job.payload for job in queue.list(ACME, state=JobState.PENDING)] == [b"new"]
 
 
+@pytest.mark.quick
 @pytest.mark.usefixtures("quick_retries")
 def test_worker_drains_the_backlog_that_refuses_its_tick(queue, start_worker, wait_until):
     work = task("work")(lambda job: None)
@@ -158,7 +161,6 @@ class Stuck:
 
 @pytest.mark.parametrize("limit", [{"running": 1}, {"running": 1, "ordered": True}], ids=["running", "ordered"])
 @pytest.mark.parametrize("mode", ["thread", "async", "batch"])
-@pytest.mark.matrix(keep=["memory-*-running", "rocks-thread-ordered"])
 def test_timed_out_handler_keeps_its_place_until_it_returns(queue, clock, start_worker, mode, limit):
     queue.set_limit("serial", by="group", **limit)
     stuck = Stuck(queue, clock, mode)
@@ -174,7 +176,6 @@ def test_timed_out_handler_keeps_its_place_until_it_returns(queue, clock, start_
 
 
 @pytest.mark.parametrize(("kinds", "held_secs"), [("step", 100), ("other", 0)])
-@pytest.mark.matrix(keep=["memory-*"])
 def test_hung_handler_keeps_its_place_for_one_ttl(queue, clock, start_worker, caplog, kinds, held_secs):
     queue.set_limit("serial", kinds=kinds, running=1)
     stuck = Stuck(queue, clock, "thread")
@@ -190,7 +191,6 @@ def test_hung_handler_keeps_its_place_for_one_ttl(queue, clock, start_worker, ca
 
 
 @pytest.mark.parametrize("returns", [True, False])
-@pytest.mark.matrix(keep=["memory-*"])
 def test_shutdown_waits_briefly_for_a_handler_under_a_limit(queue, clock, start_worker, monkeypatch, returns):
     monkeypatch.setattr("telha_queue.worker.lifecycle.stop_sequence._LIMITED_WAIT_SECS", 20 if returns else 0.02)
     queue.set_limit("serial", running=1)

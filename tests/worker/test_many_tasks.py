@@ -2,12 +2,14 @@
 
 import pytest
 
-from telha_queue import JobSpec, JobState, Queue, Scope
-from telha_queue.errors import ConfigError, InvalidArgument
+from telha_queue import JobSpec, JobState, Scope
+from telha_queue.errors import ConfigError
 from telha_queue.facade import arguments
 from telha_queue.render.workers import kinds_label
 from telha_queue.worker import Lane, Worker, task
-from telha_queue.worker.worker import MAX_TASKS
+from telha_queue.worker.settings import MAX_TASKS
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 
@@ -40,13 +42,3 @@ def test_filter_is_not_validated_for_each_lease(queue, start_worker, wait_until,
 def test_too_many_tasks_are_rejected(queue):
     with pytest.raises(ConfigError, match="from 1 to 1024 tasks, not 1025"):
         Worker(queue, tasks=tasks(MAX_TASKS + 1))
-
-
-def test_start_fails_if_the_server_is_older(start_worker, monkeypatch):
-    def reject(*_):
-        raise InvalidArgument("kinds must list 1 to 64 kinds")
-
-    monkeypatch.setattr(Queue, "next_due", reject)
-    with pytest.raises(ConfigError, match="65 tasks, but the queue's server or owner is an older release"):
-        start_worker(*tasks(65))
-    start_worker(*tasks(64))

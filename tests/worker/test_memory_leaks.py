@@ -13,8 +13,8 @@ from typing import ClassVar
 import pytest
 
 from telha_queue import App, AsyncFlow, Scope
+from telha_queue.tasks.outcome import free_locals
 from telha_queue.worker import Job, task
-from telha_queue.worker.execution.outcome import free_locals
 
 ACME = Scope.named("acme")
 JOBS = 2000
@@ -24,7 +24,6 @@ MAX_RETAINED = 20
 
 @pytest.mark.parametrize("prefetch", [0, 100])
 @pytest.mark.parametrize("limits", [{}, {"timeout_secs": 60}], ids=["unbounded", "bounded"])
-@pytest.mark.matrix(keep=["rocks-bounded-100"])
 def test_finished_jobs_are_not_retained(queue, start_worker, prefetch, limits):
     @task("x", **limits)
     def x(job: Job) -> None: ...
@@ -129,6 +128,7 @@ def test_locals_are_freed_without_the_cycle_collector(tmp_path, request, wait_un
             wait_until(lambda: not Image.alive)
 
 
+@pytest.mark.quick
 def test_freeing_locals_spares_a_suspended_caller_and_the_traceback():
     def producer():
         try:

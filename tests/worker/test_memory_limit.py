@@ -14,6 +14,8 @@ from telha_queue.worker import Worker, task
 from telha_queue.worker.processes import memory_limit
 from tests.polling import TIMEOUT_SECS, wait_until
 
+pytestmark = pytest.mark.quick
+
 ACME, MIB = Scope.named("acme"), 2**20
 noop = task("noop")(lambda job: None)
 
@@ -27,7 +29,6 @@ def sizes(monkeypatch):
     return sizes
 
 
-@pytest.mark.matrix(keep=["memory-plain", "rocks-prefetch"])
 @pytest.mark.parametrize(
     ("prefetch", "options"), [(0, {}), (2, {}), (0, {"until_idle": True})], ids=["plain", "prefetch", "until-idle"]
 )
@@ -56,7 +57,6 @@ def test_worker_finishes_its_jobs_and_leases_no_more(queue, sizes, caplog, prefe
     assert (counts[JobState.COMPLETED], counts[JobState.PENDING]) == (1 + prefetch, 4 - prefetch)
 
 
-@pytest.mark.matrix(keep=["memory"])
 @pytest.mark.linux
 def test_partial_batch_runs_without_waiting(queue, sizes):
     worker = Worker(
@@ -74,7 +74,6 @@ def test_partial_batch_runs_without_waiting(queue, sizes):
     assert queue.counts()[JobState.COMPLETED] == 1
 
 
-@pytest.mark.matrix(keep=["memory"])
 @pytest.mark.linux
 def test_unusable_limits_are_rejected(queue, sizes):
     queue.enqueue(ACME, "noop")

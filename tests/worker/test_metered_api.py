@@ -59,7 +59,6 @@ def settle(queue, workers):
 
 
 @pytest.mark.parametrize("overestimate", [1, 1.5], ids=["exact", "reported"])
-@pytest.mark.matrix(keep=["rocks-reported"])
 def test_backlog_uses_the_budget_without_exceeding_it(queue, clock, start_worker, api, embed, overestimate):
     generator = random.Random(35)
     sizes = [generator.choice([20, 80, 250, 600]) for _ in range(180)]
@@ -84,7 +83,6 @@ def test_backlog_uses_the_budget_without_exceeding_it(queue, clock, start_worker
     assert min(utilization) >= 0.9
 
 
-@pytest.mark.matrix(keep=["rocks"])
 def test_one_429_holds_back_the_other_workers(queue, clock, start_worker, api, embed):
     api.closed_until = reopens = clock() / 1e6 + 3 * STEP_SECS
     queue.enqueue_many(ACME, [embed.options(cost=100).spec(100)] * 20)

@@ -24,7 +24,6 @@ def steps(job):
 
 
 @pytest.mark.parametrize("mode", ACT)
-@pytest.mark.matrix(keep=["memory-*"])
 def test_middleware_nests_and_sees_exceptions_before_the_rules(queue, run_jobs, mode):
     actions = ("return", "raise", "translate", "suppress", "refuse")
     jobs = [ACT[mode].enqueue(queue, ACME, action) for action in actions]
@@ -41,7 +40,6 @@ def test_middleware_nests_and_sees_exceptions_before_the_rules(queue, run_jobs, 
 
 
 @pytest.mark.parametrize("mode", SHOUT)
-@pytest.mark.matrix(keep=["memory-*-thread", "memory-*-async"])
 def test_middleware_wraps_each_job_of_a_batch(queue, run_jobs, mode):
     jobs = [SHOUT[mode].enqueue(queue, ACME, word) for word in ("a", "refuse", "transient")]
     run_jobs(queue, SHOUT[mode], middleware=MIDDLEWARE)
@@ -51,6 +49,7 @@ def test_middleware_wraps_each_job_of_a_batch(queue, run_jobs, mode):
     assert (steps(failed)[-1], failed.attempts) == ("outer saw TimeoutError", 1)
 
 
+@pytest.mark.quick
 def test_jobs_of_a_batch_exit_in_reverse_order():
     order = []
 
@@ -69,7 +68,7 @@ def test_jobs_of_a_batch_exit_in_reverse_order():
     assert [job.state for job in jobs] == [JobState.COMPLETED, JobState.DEAD]
 
 
-@pytest.mark.matrix(keep=["memory"])
+@pytest.mark.quick
 def test_timeout_unwinds_the_middleware_of_an_async_task(queue, clock, start_worker):
     seen = []
 
@@ -91,6 +90,7 @@ def test_timeout_unwinds_the_middleware_of_an_async_task(queue, clock, start_wor
     assert queue.find(job.job_id).events[-1].detail.startswith("timeout")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("error", [StopIteration, SystemExit])
 def test_unusual_exceptions_reach_the_rules_unchanged(error):
     def handler(job):
@@ -153,7 +153,6 @@ def test_handler_never_sees_the_context_of_another_job(batch, expected, is_async
 
 
 @pytest.mark.parametrize("batch", [None, 2])
-@pytest.mark.matrix(keep=["memory-*"])
 def test_handler_is_skipped_if_the_job_times_out_in_middleware(queue, clock, start_worker, batch):
     calls, seen = [], SimpleQueue()
 

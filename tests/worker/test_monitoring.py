@@ -17,6 +17,8 @@ from telha_queue.worker import Job, Lane, Permanent, task
 from telha_queue.worker.logs import JsonFormatter, KeyValueFormatter
 from telha_queue.worker.metrics import exposition
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 

@@ -11,7 +11,7 @@ from doomed_worker import spin
 
 from telha_queue import AsyncFlow, Flow, JobState, Queue, Scope
 from telha_queue._internal._worker import Phase
-from telha_queue.errors import ConfigError, StorageError, UnsupportedByEngine
+from telha_queue.errors import ConfigError, StorageError
 from telha_queue.server.access import Permission
 from telha_queue.testing import memory_queue
 from telha_queue.worker import task
@@ -105,6 +105,7 @@ def test_code_that_goes_on_keeps_its_slot(queue, run, finish, style, on_cancel):
     assert worker.wait_idle(TIMEOUT_SECS)
 
 
+@pytest.mark.quick
 def test_timeout_still_abandons_the_thread_of_an_interrupted_coroutine(queue, run, clock):
     worker, job = run("to_thread", timeout_secs=30)
     cancel(queue, job)
@@ -114,6 +115,7 @@ def test_timeout_still_abandons_the_thread_of_an_interrupted_coroutine(queue, ru
     wait_until(lambda: worker.abandoned == 1)
 
 
+@pytest.mark.quick
 def test_batch_is_interrupted_when_all_its_jobs_are_cancelled(queue, run):
     worker, first, second = run(count=2, batch=2)
     cancel(queue, first)
@@ -141,17 +143,7 @@ def test_cancellation_during_an_outage_of_reads_interrupts_afterwards(queue, run
     assert len(queue.list(state=JobState.LEASED)) == (then == "retry")
 
 
-def test_older_server_interrupts_at_the_next_renewal(queue, run, monkeypatch, clock):
-    monkeypatch.setattr(Queue, "check_leases", check := Mock(side_effect=UnsupportedByEngine("older")))
-    worker, job = run()
-    queue.cancel(ACME, job.job_id)
-    assert not job.lost.wait(SEVERAL_CHECKS_SECS)
-    assert check.call_count <= 1
-    clock.advance(secs=150)
-    assert worker.wait_idle(TIMEOUT_SECS)
-    assert job.lost.reason == "cancelled"
-
-
+@pytest.mark.quick
 def test_one_read_per_interval_covers_only_long_jobs(run, start_worker, monkeypatch):
     reads = []
 

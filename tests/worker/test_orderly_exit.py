@@ -52,7 +52,6 @@ if __name__ == "__main__":
 
 
 @pytest.mark.parametrize(("mode", "code"), [("exit", 0), ("late_import", 0), ("close", 0), ("hangup", 6)])
-@pytest.mark.matrix(keep=["exit-0"])
 def test_orderly_exit_releases_running_jobs(tmp_path, mode, code):
     (tmp_path / "program.py").write_text(PROGRAM)
     with Queue.open(tmp_path / "queue") as queue:
@@ -71,6 +70,7 @@ def test_orderly_exit_releases_running_jobs(tmp_path, mode, code):
         assert [(job.events[-1].transition, job.attempts) for job in queue.list()] == [("released", 0)] * 3
 
 
+@pytest.mark.quick
 def test_interrupted_stop_releases_running_jobs(queue, start_worker, monkeypatch):
     started = threading.Event()
 
@@ -91,7 +91,6 @@ def test_interrupted_stop_releases_running_jobs(queue, start_worker, monkeypatch
     assert [(job.state, job.attempts) for job in queue.list()] == [(JobState.PENDING, 0)]
 
 
-@pytest.mark.matrix
 def test_run_returns_when_a_handler_closes_the_queue(queue):
     queue.enqueue(Scope.SYSTEM, "close")
     worker = Worker(queue, tasks=[task("close")(lambda job: queue.close())])
@@ -99,12 +98,14 @@ def test_run_returns_when_a_handler_closes_the_queue(queue):
     assert worker.counters.total("released") == 1
 
 
+@pytest.mark.quick
 def test_run_returns_after_stop_from_another_thread(queue):
     queue.enqueue(Scope.SYSTEM, "stop")
     worker = Worker(queue, tasks=[task("stop")(lambda job: threading.Thread(target=worker.stop).start())])
     assert worker.run() == 0
 
 
+@pytest.mark.quick
 def test_stop_before_start_frees_socket_and_keeper(queue, tmp_path):
     worker = Worker(queue, tasks=[task("x")(lambda job: None)], health=f"unix:{tmp_path}/health")
     assert worker.stop()

@@ -3,12 +3,16 @@
 import asyncio
 import threading
 
+import pytest
+
 from telha_queue import JobSpec, JobState, Scope
 from telha_queue.errors import StorageError
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Permanent, Released, Worker, task
 from telha_queue.worker.leasing import outcome_writer
 from tests.polling import wait_until
+
+pytestmark = pytest.mark.quick
 
 
 def test_stored_outcomes_are_reported_while_another_write_is_retried(monkeypatch):

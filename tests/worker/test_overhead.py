@@ -11,6 +11,8 @@ from telha_queue import QueueConfig, Scope
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Job, Worker, task
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import threading
 
+import pytest
 from rich.console import Console
 
 from telha_queue.cli.top import WorkersSample, workers_view
 from telha_queue.job import JobState
 from telha_queue.scope import Scope
 from telha_queue.worker import Job, task
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 

@@ -9,10 +9,12 @@ import pytest
 
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError
+from telha_queue.tasks.cron import Cron, Interval
 from telha_queue.testing import ManualClock
 from telha_queue.worker import JSON, Job, periodic, task
 from telha_queue.worker.execution.inline import run_due
-from telha_queue.worker.scheduling.cron import Cron, Interval
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 MINUTE_US = 60_000_000

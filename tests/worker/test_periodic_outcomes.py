@@ -7,9 +7,11 @@ import pytest
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError
 from telha_queue.reports import WorkerSchedule
+from telha_queue.tasks.cron import Cron
 from telha_queue.testing import run_due
 from telha_queue.worker import periodic, task
-from telha_queue.worker.scheduling.cron import Cron
+
+pytestmark = pytest.mark.quick
 
 DAY_SECS = 86_400
 DAY_US = DAY_SECS * 1_000_000
@@ -155,12 +157,12 @@ def test_long_key_is_truncated_by_bytes(queue):
     assert queue.counts()[JobState.PENDING] == 1
 
 
-@pytest.mark.parametrize("text", ["0 0 * * *\n", "\ufeff0\t0 *\u00a0* *\r\n", "@daily", " @Midnight\n"])
+@pytest.mark.parametrize("text", ["0 0 * * *\n", "0\t0 *\u00a0* *\r\n", "@daily", " @Midnight\n"])
 def test_cron_spellings_share_a_schedule(text):
     assert Cron(text, "UTC\n").text == "0 0 * * * UTC"
 
 
-@pytest.mark.parametrize("text", ["@reboot", "0 0 30 2 *", "0 0 * * *\0", 5])
+@pytest.mark.parametrize("text", ["@reboot", "0 0 30 2 *", "0 0 * * *\0", "\ufeff0 0 * * *", 5])
 def test_unusable_cron_is_rejected_at_declaration(text):
     with pytest.raises(ConfigError):
         Cron(text)

@@ -11,7 +11,6 @@ from telha_queue.worker import ErrorRules, Worker, task
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
 
 ACME = Scope.named("acme")
-on_memory = pytest.mark.matrix(keep=["memory", "memory-*"])
 
 
 def fail(job):
@@ -37,7 +36,6 @@ def crash(queue, clock, handler):
         (None, {"preset": "fail-fast", "retries_timeout": True}, "50 s", JobState.PENDING),
     ],
 )
-@on_memory
 def test_default_timeout(queue, clock, start_worker, wait_until, own_secs, settings, detail, state):
     @task("x", timeout_secs=own_secs)
     def handler(job):
@@ -52,34 +50,39 @@ def test_default_timeout(queue, clock, start_worker, wait_until, own_secs, setti
 
 
 @pytest.mark.parametrize(
-    ("applies", "task_limit", "job_limit", "attempts"),
-    [(True, 1, None, 1), (True, 3, None, 3), (True, 1, 3, 3), (True, None, None, 2), (False, 1, None, 2)],
-    ids=["lower", "higher", "own", "none", "off"],
+    ("task_limit", "job_limit", "attempts"),
+    [(1, None, 1), (3, None, 3), (1, 3, 3), (None, None, 2)],
+    ids=["lower", "higher", "own", "none"],
 )
-@pytest.mark.matrix(keep=["memory-*", "*-worker-higher"])
-def test_max_attempts_of_jobs_enqueued_by_kind(make_queue, run_jobs, applies, task_limit, job_limit, attempts):
+def test_max_attempts_of_jobs_enqueued_by_kind(make_queue, run_jobs, task_limit, job_limit, attempts):
     queue = make_queue(max_attempts=2, backoff_base_secs=0)
     job = queue.enqueue(ACME, "x", max_attempts=job_limit)
-    run_jobs(queue, task("x", max_attempts=task_limit)(fail), applies_max_attempts=applies)
+    run_jobs(queue, task("x", max_attempts=task_limit)(fail))
     job = queue.find(job.job_id)
     assert (job.attempts, job.dead_reason) == (attempts, "attempts")
 
 
 @pytest.mark.parametrize(("crashes", "runs", "reason"), [(1, 1, "attempts"), (2, 0, "poison")])
-@pytest.mark.parametrize("batch", [None, 4])
-@on_memory
-def test_crashes_count_against_the_tasks_limit(queue, clock, run_jobs, crashes, runs, reason, batch):
+@pytest.mark.parametrize(("batch", "is_async"), [(None, False), (None, True), (4, False)])
+def test_crashes_count_against_the_tasks_limit(queue, clock, run_jobs, crashes, runs, reason, batch, is_async):
     ran = []
-    handler = task("x", max_attempts=2, batch=batch)(lambda job: ran.append(1) or 1 / 0)
+
+    def run(job):
+        ran.append(1)
+        raise OSError("failed")
+
+    async def run_async(job):
+        run(job)
+
+    handler = task("x", max_attempts=2, batch=batch)(run_async if is_async else run)
     job = queue.enqueue(ACME, "x")
     for _ in range(crashes):
         crash(queue, clock, handler)
-    run_jobs(queue, handler, applies_max_attempts=True)
+    run_jobs(queue, handler)
     assert (len(ran), queue.find(job.job_id).dead_reason) == (runs, reason)
 
 
 @pytest.mark.parametrize(("rules", "state"), [(None, JobState.DEAD), (ErrorRules(), JobState.PENDING)])
-@on_memory
 def test_preset_retries_only_transient_errors(queue, run_jobs, rules, state):
     jobs = [queue.enqueue(ACME, "x", payload) for payload in (b"transient", b"")]
     run_jobs(queue, task("x")(fail), preset="fail-fast", rules=rules)
@@ -115,6 +118,7 @@ def test_preset_grace_holds_whoever_reaps(make_queue, clock, start_worker, queue
     assert queue.find(job.job_id).events[-1].detail == "late"
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("uses_transaction", [False, True])
 @pytest.mark.parametrize(("settings", "state"), [({}, JobState.COMPLETED), ({"late": "refuse"}, JobState.PENDING)])
 def test_preset_accepts_late_completion_unless_overridden(clock, uses_transaction, settings, state):
@@ -131,6 +135,7 @@ def test_preset_accepts_late_completion_unless_overridden(clock, uses_transactio
     assert [job.state for job in run_due(queue, [slow], preset="fail-fast", **settings)] == [state]
 
 
+@pytest.mark.quick
 def test_explicit_default_overrides_the_preset():
     for settings, late in (({}, "accept_if_unclaimed"), ({"late": "refuse"}, "refuse")):
         worker = Worker(memory_queue(), tasks=[task("x")(fail)], preset="fail-fast", **settings)
@@ -138,6 +143,7 @@ def test_explicit_default_overrides_the_preset():
         worker.stop()
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("settings", "message"),
     [
@@ -148,7 +154,7 @@ def test_explicit_default_overrides_the_preset():
         ({"rules": "dead"}, "rules must be an ErrorRules"),
         ({"lease_grace_secs": -1}, "lease_grace_secs"),
         ({"retries_timeout": "no"}, "retries_timeout"),
-        ({"applies_max_attempts": True}, "<task x: .*>: max_attempts must be"),
+        ({}, "<task x: .*>: max_attempts must be"),
     ],
 )
 def test_invalid_policy(settings, message):
@@ -157,7 +163,6 @@ def test_invalid_policy(settings, message):
 
 
 @pytest.mark.parametrize("is_reaped", [False, True])
-@pytest.mark.matrix(keep=["*-worker-False", "memory-*"])
 def test_preset_runs_an_expired_job_at_once(queue, clock, run_jobs, is_reaped):
     handler = task("x")(lambda job: None)
     crashed, failed, running = (queue.enqueue(ACME, "x") for _ in range(3))
@@ -173,7 +178,6 @@ def test_preset_runs_an_expired_job_at_once(queue, clock, run_jobs, is_reaped):
 
 
 @pytest.mark.parametrize(("preset", "state"), [("fail-fast", JobState.COMPLETED), (None, JobState.PENDING)])
-@on_memory
 def test_running_worker_cancels_the_backoff_of_another_reaper(queue, clock, start_worker, wait_until, preset, state):
     job = queue.enqueue(ACME, "x")
     queue.lease_next(ACME, worker_id="gone")
@@ -186,7 +190,6 @@ def test_running_worker_cancels_the_backoff_of_another_reaper(queue, clock, star
     assert queue.find(job.job_id).state == state
 
 
-@on_memory
 def test_lease_that_began_and_was_reaped_while_the_worker_was_busy_is_recovered(queue, clock):
     recovery = LeaseRecovery(queue, ACME, [task("x")(lambda job: None)])
     recovery.recover()
@@ -197,15 +200,3 @@ def test_lease_that_began_and_was_reaped_while_the_worker_was_busy_is_recovered(
     assert queue.lease_next(ACME, worker_id="w") is None
     recovery.recover()
     assert queue.lease_next(ACME, worker_id="w").job_id == job.job_id
-
-
-@pytest.mark.parametrize(("applies", "warned"), [(False, ["fewer", "more"]), (True, [])])
-@on_memory
-def test_ignored_max_attempts_is_logged_once_per_kind(make_queue, wait_until, caplog, applies, warned):
-    queue = make_queue(max_attempts=2, backoff_base_secs=0)
-    limits = {"fewer": 1, "more": 3, "equal": 2, "unset": None, "own": 1}
-    jobs = [queue.enqueue(ACME, kind, max_attempts=3 if kind == "own" else None) for kind in [*limits] * 2]
-    tasks = [task(kind, max_attempts=limit)(fail) for kind, limit in limits.items()]
-    with Worker(queue, tasks=tasks, applies_max_attempts=applies):
-        wait_until(lambda: queue.counts(ACME)[JobState.DEAD] == len(jobs))
-    assert sorted(each.args[0] for each in caplog.records if "applies_max_attempts=True" in each.msg) == warned

@@ -11,6 +11,8 @@ from telha_queue.worker import Worker, task
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.leasing import poller
 
+pytestmark = pytest.mark.quick
+
 
 def test_finished_job_does_not_end_a_wait_for_every_kind(monkeypatch, wait_until):
     finish, wakes, wake = threading.Event(), [], Queue.wake

@@ -11,9 +11,9 @@ import worker_tasks
 
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError, CorruptionError
+from telha_queue.tasks.outcome import Done, Failed
 from telha_queue.testing import memory_queue
 from telha_queue.worker import ErrorRules, Worker, task
-from telha_queue.worker.execution.outcome import Done, Failed
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.processes import pipe
 from telha_queue.worker.processes.process_pool import ProcessPool
@@ -52,7 +52,6 @@ def stats_details(job: RunningJob) -> list[str]:
     return [event.detail for event in events if event.transition == "stats"]
 
 
-@pytest.mark.matrix(keep=["memory"])
 def test_process_task_may_have_another_name_than_its_function(queue, start_worker):
     with pytest.raises(ConfigError, match="must have a name in the module of its function"):
         start_worker(task("unnamed", process=True)(worker_tasks.undecorated))
@@ -66,7 +65,6 @@ def run_one(pool, job):
     return outcome
 
 
-@pytest.mark.matrix(keep=["rocks", "served"])
 def test_process_task_runs_in_child_with_job_operations(queue, start_worker, wait_until, caplog):
     job = worker_tasks.report_pid.enqueue(queue, ACME, word="hello")
     worker = start_worker(worker_tasks.report_pid, processes=1)
@@ -80,7 +78,6 @@ def test_process_task_runs_in_child_with_job_operations(queue, start_worker, wai
 
 
 @pytest.mark.parametrize(("mode", "reason"), [("sigkill", "poison"), ("permanent", "not_retryable")])
-@pytest.mark.matrix
 def test_process_task_dead_reasons(queue, clock, start_worker, wait_until, mode, reason):
     job = worker_tasks.fail_with.enqueue(queue, ACME, mode=mode)
     start_worker(worker_tasks.fail_with)
@@ -92,7 +89,6 @@ def test_process_task_dead_reasons(queue, clock, start_worker, wait_until, mode,
     assert (dead.attempts, dead.crashes) == ((2, 2) if mode == "sigkill" else (1, 0))
 
 
-@pytest.mark.matrix(keep=["rocks"])
 def test_killed_child_counts_as_crash_and_is_replaced(queue, clock, start_worker, wait_until):
     job = worker_tasks.hang_forever.enqueue(queue, ACME)
     worker = start_worker(worker_tasks.hang_forever)
@@ -108,7 +104,6 @@ def test_killed_child_counts_as_crash_and_is_replaced(queue, clock, start_worker
     worker.stop(grace_secs=0)
 
 
-@pytest.mark.matrix(keep=["rocks"])
 def test_child_is_killed_on_timeout(queue, clock, start_worker, wait_until):
     job = worker_tasks.hang_forever.enqueue(queue, ACME)
     worker = start_worker(worker_tasks.hang_forever)
@@ -135,7 +130,6 @@ def test_lease_loss_reaches_only_the_affected_job(pool, lease_job, wait_until, t
     assert len(pool.pids) == 1
 
 
-@pytest.mark.matrix
 def test_leftover_thread_cannot_affect_next_job(pool, lease_job):
     first, second = lease_job(worker_tasks.leak_thread), lease_job(worker_tasks.join_leaked_threads)
     assert (run_one(pool, first), run_one(pool, second)) == (Done(), Done())
@@ -145,7 +139,6 @@ def test_leftover_thread_cannot_affect_next_job(pool, lease_job):
     assert len(pool.pids) == 1
 
 
-@pytest.mark.matrix
 def test_queue_error_keeps_class_and_fields_across_pipe(pool, lease_job):
     job = lease_job(worker_tasks.checkpoint_stale_lease)
     job.queue.release(job.record)
@@ -154,20 +147,17 @@ def test_queue_error_keeps_class_and_fields_across_pipe(pool, lease_job):
     assert outcome.error.startswith("Permanent: True 2 1\n")
 
 
-@pytest.mark.matrix
 def test_handler_threads_can_send_concurrent_requests(pool, lease_job):
     job = lease_job(worker_tasks.concurrent_requests)
     assert run_one(pool, job) == Done()
 
 
-@pytest.mark.matrix
 def test_handler_can_start_subprocesses(pool, lease_job):
     job = lease_job(worker_tasks.use_fork_pool)
     assert run_one(pool, job) == Done()
     assert stats_details(job) == ["pool True"]
 
 
-@pytest.mark.matrix
 def test_child_survives_signals_but_its_subprocess_does_not(pool, lease_job):
     job = lease_job(worker_tasks.signal_self)
     assert run_one(pool, job) == Done()
@@ -191,7 +181,6 @@ def test_child_survives_signals_but_its_subprocess_does_not(pool, lease_job):
         ("invalid_release_delay", "ValueError: delay_secs must be a number from 0 to", "error"),
     ],
 )
-@pytest.mark.matrix(keep=["corrupt_pipe-*", "exit-*"])
 def test_abnormal_exit_fails_job_and_pool_recovers(pool, lease_job, mode, error, cause):
     outcome = run_one(pool, lease_job(worker_tasks.fail_with, mode=mode))
     assert isinstance(outcome, Failed)
@@ -201,7 +190,6 @@ def test_abnormal_exit_fails_job_and_pool_recovers(pool, lease_job, mode, error,
 
 
 @pytest.mark.parametrize("cause", ["killed by the system", "stopped by the worker"])
-@pytest.mark.matrix
 def test_child_death_is_detected_while_its_fork_holds_pipe(pool, lease_job, wait_until, tmp_path, cause):
     job, outcomes = lease_job(worker_tasks.fork_and_sleep, str(tmp_path / "end").encode()), []
     thread = threading.Thread(target=lambda: outcomes.append(run_one(pool, job)))
@@ -216,7 +204,6 @@ def test_child_death_is_detected_while_its_fork_holds_pipe(pool, lease_job, wait
     (tmp_path / "end").touch()
 
 
-@pytest.mark.matrix
 def test_stop_does_not_block_on_full_pipe(pool, lease_job, wait_until):
     assert run_one(pool, lease_job(worker_tasks.report_pid, word="first")) == Done()
     [pid] = pool.pids
@@ -238,7 +225,6 @@ def test_job_with_outcome_is_not_sent_to_child(pool, lease_job):
     assert stats_details(job) == []
 
 
-@pytest.mark.matrix
 def test_unreadable_payload_fails_attempt(pool, lease_job, monkeypatch):
     def unreadable(*arguments):
         raise CorruptionError("the payload is gone")
@@ -251,6 +237,7 @@ def test_unreadable_payload_fails_attempt(pool, lease_job, monkeypatch):
     assert run_one(pool, job) == Done()
 
 
+@pytest.mark.quick
 def test_worker_rejects_unpicklable_rules():
     class Local(Exception):
         pass

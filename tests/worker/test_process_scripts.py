@@ -87,7 +87,6 @@ def read_job(tmp_path, job):
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT], ids=str)
 @pytest.mark.parametrize("when", ["running", "starting"])
-@pytest.mark.matrix(keep=["running-15"])
 def test_group_signal_lets_process_handler_finish(start_script, tmp_path, number, when):
     slow = {"SLOW": str(tmp_path / "slow")} if when == "starting" else {}
     process, job = start_script(GUARDED_PROGRAM, "run", **slow)
@@ -103,7 +102,6 @@ def test_group_signal_lets_process_handler_finish(start_script, tmp_path, number
 
 
 @pytest.mark.parametrize("mode", ["killed", "exited"])
-@pytest.mark.matrix
 def test_child_does_not_outlive_worker(start_script, wait_until, mode):
     process, _ = start_script(GUARDED_PROGRAM, "exit")
     pid = int(process.stdout.readline())
@@ -116,7 +114,6 @@ def test_child_does_not_outlive_worker(start_script, wait_until, mode):
     wait_until(lambda: has_exited(pid))
 
 
-@pytest.mark.matrix
 def test_missing_main_guard_is_reported(start_script, tmp_path):
     process, job = start_script(PROGRAM + "main()\n", "once")
     assert process.wait(60) == 0, process.stderr.read()

@@ -16,6 +16,8 @@ from telha_queue.worker.monitoring import health
 from telha_queue.worker.monitoring.status_client import WorkerUnreachable, fetch_status
 from tests.polling import TIMEOUT_SECS
 
+pytestmark = pytest.mark.quick
+
 
 @task("fail")
 def fail(job: Job) -> None:

@@ -14,6 +14,8 @@ from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import JSON, Job, Worker, task
 from telha_queue.worker.processes.process_pool import _open_exit_fd
 
+pytestmark = pytest.mark.quick
+
 if TYPE_CHECKING:
     from numbers import Number
 

@@ -14,6 +14,8 @@ from telha_queue.testing import run_due
 from telha_queue.worker import Job, task
 from tests.polling import TIMEOUT_SECS
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 

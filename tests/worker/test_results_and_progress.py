@@ -46,6 +46,7 @@ def test_result_is_stored_only_with_keeps_result(queue, start_worker, is_async):
     assert [wait_finished(queue, job).result for job in jobs] == [b"5 words", None, None]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("codec", [JSON, MSGPACK], ids=lambda codec: codec.name)
 @pytest.mark.parametrize("value", [None, 5, ["a", 1.5], {"words": 5}, "x" * 9000])
 def test_result_round_trips_through_codec(queue, codec, value):
@@ -74,6 +75,7 @@ def test_invalid_or_oversized_result_fails_permanently(make_queue, start_worker,
     )
 
 
+@pytest.mark.quick
 def test_keeps_result_requires_result_codec(queue):
     class Plain:
         name = "plain"
@@ -96,8 +98,8 @@ def test_retry_resumes_from_durable_checkpoint(queue, start_worker, is_async):
     def run(job):
         seen.append((job.attempt, job.durable_continuation, job.record.continuation))
         if job.attempt == 1:
-            job.checkpoint(b"chapter 2", durable=True)
-            job.checkpoint(b"page 41")
+            job.checkpoint(b"chapter 2")
+            job.checkpoint(b"page 41", durable=False)
             raise Retry("again", delay_secs=0)
 
     handler = make_task(run, is_async)
@@ -115,6 +117,7 @@ def test_process_task_stores_result_progress_and_checkpoint(queue, start_worker)
     assert (job.progress, job.progress_text) == (1.0, "finished")
 
 
+@pytest.mark.quick
 @THREAD_AND_ASYNC
 def test_progress_burst_writes_first_and_last_update(queue, start_worker, is_async, monkeypatch):
     monkeypatch.setattr("telha_queue.worker.execution.running_job.WRITE_INTERVAL_SECS", 3600)

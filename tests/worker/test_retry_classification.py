@@ -8,10 +8,10 @@ import pytest
 
 from telha_queue import QueueConfig, Scope
 from telha_queue.errors import ConfigError, LeaseConflict, StorageError
+from telha_queue.tasks.outcome import MAX_ERROR_CHARACTERS, Failed
+from telha_queue.tasks.retry_classification import classify_exception
 from telha_queue.testing import memory_queue
 from telha_queue.worker import ErrorRules, Job, Released, Retry, Worker, task
-from telha_queue.worker.execution.outcome import MAX_ERROR_CHARACTERS, Failed
-from telha_queue.worker.retry_classification import classify_exception
 
 ACME = Scope.named("acme")
 STRICT = ErrorRules(unknown="dead")
@@ -30,6 +30,7 @@ class Unprintable(Exception):
         raise RuntimeError
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     "error",
     [
@@ -52,12 +53,14 @@ def test_transient_errors_are_retried_under_strict_rules(error):
     assert ErrorRules().passes(error)
 
 
+@pytest.mark.quick
 def test_unknown_setting_decides_unmatched_errors():
     assert ErrorRules().passes(KeyError("x"))
     assert not STRICT.passes(KeyError("x"))
     assert not STRICT.passes(Throttled("slow down"))
 
 
+@pytest.mark.quick
 def test_most_specific_class_wins_in_extended_rules():
     rules = STRICT.extended(permanent=(ValueError, PermissionError), transient=(Throttled,), transient_texts=("Slow",))
     assert rules.passes(Throttled())
@@ -106,7 +109,6 @@ def test_error_text_is_bounded_and_names_the_class(raises):
     assert len(outcome.error) <= MAX_ERROR_CHARACTERS
 
 
-@pytest.mark.matrix
 def test_jitter_spreads_simultaneous_retries(wait_until):
     """With jitter=0.5, the retries of 1,000 jobs cover the whole range from 1 to 1.5 times the backoff."""
     queue = memory_queue(QueueConfig(backoff_base_secs=100))

@@ -28,6 +28,7 @@ def blocking_task():
     proceed.set()
 
 
+@pytest.mark.quick
 def test_stop_releases_prefetched_and_unfinished_jobs(queue, start_worker, wait_until):
     proceed = threading.Event()
     started, lost = [], []
@@ -49,6 +50,7 @@ def test_stop_releases_prefetched_and_unfinished_jobs(queue, start_worker, wait_
     wait_until(lambda: lost == ["stopped", "stopped"])
 
 
+@pytest.mark.quick
 def test_stop_waits_for_handlers(queue, start_worker, wait_until):
     proceed = threading.Event()
 
@@ -66,6 +68,7 @@ def test_stop_waits_for_handlers(queue, start_worker, wait_until):
     assert queue.get(ACME, job.job_id).state is JobState.COMPLETED
 
 
+@pytest.mark.quick
 def test_concurrent_stops_share_one_shutdown(queue, start_worker, blocking_task, run_concurrently):
     blocking_task.enqueue(queue, ACME)
     worker = start_worker(blocking_task, concurrency=1)
@@ -154,7 +157,6 @@ def test_stop_returns_false_with_unwritten_outcomes(queue, start_worker, wait_un
 
 
 @pytest.mark.parametrize("error", [StorageError("broken"), TooBusy("later"), JobError("unexpected")])
-@pytest.mark.matrix(keep=["rocks-*"])
 def test_lease_error_clears_readiness_until_recovery(queue, start_worker, wait_until, quick, monkeypatch, error):
     def fails(*args, **kwargs):
         raise error

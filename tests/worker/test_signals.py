@@ -116,6 +116,7 @@ def test_job_is_released_after_grace_period(spawn_worker):
     assert record.events[-1].transition == "released"
 
 
+@pytest.mark.quick
 def test_second_signal_skips_grace_period(spawn_worker):
     process, path, job = spawn_worker("wait", grace_secs=600)
     process.terminate()
@@ -126,7 +127,6 @@ def test_second_signal_skips_grace_period(spawn_worker):
 
 
 @pytest.mark.parametrize("kind", ["hold_gil", "block_loop"])
-@pytest.mark.matrix
 def test_lease_survives_blocked_gil_or_loop_for_three_ttls(spawn_worker, kind):
     process, path, job = spawn_worker(kind)
     process.terminate()  # handled once the GIL is released
@@ -136,7 +136,6 @@ def test_lease_survives_blocked_gil_or_loop_for_three_ttls(spawn_worker, kind):
     assert sum(event.count for event in record.events if event.transition == "extended") >= 3
 
 
-@pytest.mark.matrix
 def test_sigkill_keeps_job_and_counts_crash(spawn_worker):
     process, path, job = spawn_worker("wait")
     process.kill()

@@ -16,6 +16,8 @@ from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.slots import Slots
 from tests.selection import scaled
 
+pytestmark = pytest.mark.quick
+
 CONCURRENCY = 4
 LANES = {"undivided": [], "lane": [Lane("lane", ["a"], 2)], "lender": [Lane("lane", ["a"], 2, borrow=True)]}
 

@@ -12,6 +12,8 @@ from telha_queue.worker import Throttled, task
 from telha_queue.worker.leasing import outcome_writer
 from telha_queue.worker.monitoring import log_stalls, outcome_reporter
 
+pytestmark = pytest.mark.quick
+
 
 @contextmanager
 def stalled_log(text):

@@ -2,12 +2,16 @@
 
 from itertools import accumulate
 
+import pytest
+
 from telha_queue import Scope
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Worker, task
 from telha_queue.worker.metrics import exposition
 from telha_queue.worker.monitoring.group_status import SILENCE_SECS, GroupStatus
 from telha_queue.worker.processes.supervisor import restart_delay_secs
+
+pytestmark = pytest.mark.quick
 
 
 def status_after(kind: str, jobs: int) -> dict:
@@ -27,7 +31,7 @@ def test_full_limits_are_added_up():
     group, status = GroupStatus(), status_after("a", 0)
     group.update(1, 101, status | {"full_limits": {"processes": 2}})
     group.update(2, 102, status | {"full_limits": {"processes": 2, "in lane mail": 1}})
-    group.update(3, 103, status)
+    group.update(3, 103, status | {"full_limits": {}})
     assert group.full_limits() == {"processes": 4, "in lane mail": 1}
 
 

@@ -69,6 +69,7 @@ def end_turn(queue, start_worker):
     finish.set()
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("prefetch", [0, 8, "auto"])
 @pytest.mark.parametrize("is_async", [False, True])
 def test_no_other_suspect_is_leased_when_one_starts(queue, start_worker, prefetch, is_async):
@@ -110,7 +111,7 @@ def test_suspects_share_a_batch_until_their_last_attempt(queue, start_worker, at
         ({}, {"running": 5}, "released"),
         ({}, {"rate": (9, 1)}, "completed"),
         ({}, {"cost_rate": (9, 1)}, "completed"),
-        pytest.param({"kind": "isolated"}, {}, "completed", marks=pytest.mark.matrix),
+        ({"kind": "isolated"}, {}, "completed"),
     ],
 )
 def test_which_jobs_wait(queue, start_worker, end_turn, options, limit, expected):
@@ -143,6 +144,7 @@ def test_wait_is_bounded_across_attempts_and_workers(queue, clock, start_worker,
     assert ending(queue, job) == expected
 
 
+@pytest.mark.quick
 def test_manual_retry_restarts_the_wait(queue, clock, start_worker, request):
     [job] = crashed(queue, times=0, max_attempts=2)
     release(queue, clock, suspects.MAX_WAIT_SECS)
@@ -177,6 +179,7 @@ def test_turn_lasts_until_the_outcome_is_stored(queue, start_worker, end_turn, m
         assert ending(queue, job) == "released"
 
 
+@pytest.mark.quick
 def test_failed_release_is_retried(queue, start_worker, end_turn, monkeypatch):
     def fail_once(*args, **options):
         monkeypatch.setattr(Queue, "release", original)
@@ -188,6 +191,7 @@ def test_failed_release_is_retried(queue, start_worker, end_turn, monkeypatch):
     assert ending(queue, job) == "released"
 
 
+@pytest.mark.quick
 def test_stop_releases_a_suspect_that_has_not_started(queue, start_worker, monkeypatch):
     monkeypatch.setattr(suspects, "QUIET_SECS", 60)
     monkeypatch.setattr(suspects, "_MAX_START_DELAY_SECS", 60)

@@ -9,11 +9,11 @@ import pytest
 from worker_tasks import call_api, call_api_in_process
 
 from telha_queue import JobState, Queue, Scope, Unique
-from telha_queue.errors import ConfigError, InvalidArgument, StorageError, UnsupportedByEngine
+from telha_queue.errors import ConfigError, InvalidArgument, StorageError
+from telha_queue.tasks.outcome import Requeued
+from telha_queue.tasks.retry_classification import classify_exception
 from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import ErrorRules, Job, Released, Throttled, periodic, task
-from telha_queue.worker.execution.outcome import Requeued
-from telha_queue.worker.retry_classification import classify_exception
 from tests.polling import TIMEOUT_SECS
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
@@ -43,7 +43,6 @@ def reasons(queue, job):
 
 
 @pytest.mark.parametrize("mode", TASKS)
-@pytest.mark.matrix(keep=["worker-memory-*", "inline-memory-thread", "worker-*-thread"])
 def test_handler_reports_its_cost_and_is_throttled(queue, clock, run_jobs, mode):
     queue.set_limit("api", by="scope", cost_rate=(1000, 60))
     queue.set_limit("unnamed", rate=(1000, 60))
@@ -62,7 +61,6 @@ def test_handler_reports_its_cost_and_is_throttled(queue, clock, run_jobs, mode)
 @pytest.mark.parametrize("limit", [None, {"by": "scope", "running": 100}], ids=["pause", "cooldown"])
 @pytest.mark.parametrize("prefetch", [0, 8])
 @pytest.mark.parametrize("is_async", [False, True], ids=["thread", "async"])
-@pytest.mark.matrix(keep=["memory-*", "rocks-thread-8-cooldown"])
 def test_worker_starts_no_other_job_of_the_key(
     queue, clock, start_worker, wait_until, caplog, is_async, prefetch, limit
 ):
@@ -96,7 +94,7 @@ def test_worker_starts_no_other_job_of_the_key(
     wait_until(lambda: queue.counts()[JobState.COMPLETED] == 5)
 
 
-@pytest.mark.matrix(keep=["memory"])
+@pytest.mark.quick
 def test_worker_leases_nothing_until_the_cooldown_is_stored(queue, start_worker, monkeypatch):
     is_writing, may_write, throttle = threading.Event(), threading.Event(), type(queue).throttle
 
@@ -118,7 +116,7 @@ def test_worker_leases_nothing_until_the_cooldown_is_stored(queue, start_worker,
     assert queue.find(held.job_id).lease_generation == 0
 
 
-@pytest.mark.matrix(keep=["memory"])
+@pytest.mark.quick
 def test_filling_batch_drops_the_jobs_of_a_throttled_key(queue, start_worker, wait_until):
     batches = []
     embed = task("embed", batch=3, batch_wait_secs=3600)(lambda jobs: batches.append([job.scope for job in jobs]))
@@ -133,27 +131,13 @@ def test_filling_batch_drops_the_jobs_of_a_throttled_key(queue, start_worker, wa
     assert (batches, reasons(queue, held)) == ([[GLOBEX, GLOBEX]], [("cooldown", "api")])
 
 
-@pytest.mark.matrix(keep=["*-memory", "worker-served"])
+@pytest.mark.quick
 def test_unknown_limit_is_logged_and_ignored(queue, run_jobs, caplog):
     queue.set_limit("api", rate=(100, 60))
     job = queue.enqueue(ACME, "call_api")
     run_jobs(queue, raising(Throttled(limit="removed")))
     assert reasons(queue, job) == [("delay", None), ("cooldown", "api")]
     assert "ignoring the limit of Throttled: no limit 'removed'" in caplog.text
-
-
-@pytest.mark.matrix(keep=["*-memory"])
-def test_older_server_delays_only_the_job(queue, clock, run_jobs, monkeypatch, caplog):
-    def unsupported(*args, **kwargs):
-        raise UnsupportedByEngine("the server is too old")
-
-    for method in ("throttle", "report_cost"):
-        monkeypatch.setattr(type(queue), method, unsupported)
-    job = queue.enqueue(ACME, "call_api", b"429")
-    run_jobs(queue, TASKS["thread"])
-    job = queue.find(job.job_id)
-    assert (job.attempts, job.not_before) == (0, clock() + 45_000_000)
-    assert ["delays only this job" in message for message in caplog.messages] == [True]
 
 
 def test_report_cost_raises_only_for_a_bad_argument(monkeypatch, caplog):

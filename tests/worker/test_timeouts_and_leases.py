@@ -9,6 +9,8 @@ import pytest
 from telha_queue import JobState, Lease, Scope
 from telha_queue.worker import Job, task
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 
 

@@ -11,8 +11,8 @@ import pytest
 
 from telha_queue import App, JobState, Scope
 from telha_queue.schedules import set_schedule
+from telha_queue.tasks import tracing
 from telha_queue.worker import Job, Permanent, Released, Worker, task
-from telha_queue.worker.monitoring import tracing
 from telha_queue.workflows import AsyncFlow, Flow
 
 ACME = Scope.named("acme")
@@ -58,6 +58,7 @@ def test_trace_context_propagates_to_handler(queue, start_worker, wait_until, sp
     assert str(job.job_id) in {span.attributes["messaging.message.id"] for span in process}
 
 
+@pytest.mark.quick
 def test_span_records_handler_exception(queue, start_worker, wait_until, spans):
     spans.clear()
 
@@ -81,7 +82,6 @@ def bad_in_a_process(job: Job) -> None:
     raise KeyError("no")
 
 
-@pytest.mark.matrix
 def test_span_records_failure_in_a_child_process(queue, start_worker, wait_until, spans):
     spans.clear()
     bad_in_a_process.enqueue(queue, ACME)
@@ -91,6 +91,7 @@ def test_span_records_failure_in_a_child_process(queue, start_worker, wait_until
     assert (span.status.is_ok, span.attributes["error.type"]) == (False, "KeyError")
 
 
+@pytest.mark.quick
 def test_trace_context_does_not_count_against_header_limits(queue, spans):
 
     headers = {f"{n:02}": "v" * 62 for n in range(16)}
@@ -130,7 +131,7 @@ in_process = task("x", process=True)(report_context)
 
 @pytest.mark.parametrize(
     "handler",
-    [task("x")(report_context), task("x")(report_context_async), pytest.param(in_process, marks=pytest.mark.matrix)],
+    [task("x")(report_context), task("x")(report_context_async), in_process],
 )
 def test_handler_has_baggage_of_its_producer_and_worker_only(queue, start_worker, spans, handler):
     spans.clear()
@@ -156,6 +157,7 @@ def test_missing_propagator_does_not_fail_an_enqueue(queue, spans, monkeypatch, 
     assert caplog.text.count("no trace context") == 1
 
 
+@pytest.mark.quick
 def test_baggage_stays_out_of_full_headers_and_schedules(queue, spans):
     handler = task("x")(report_context).options(headers={"own": "1"})
     with with_baggage("large", "x" * 2000):

@@ -22,9 +22,11 @@ from pydantic import AfterValidator, BaseModel, Field, SecretStr
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError, InvalidType
 from telha_queue.job import shown_error
+from telha_queue.tasks.codecs.typed_format import TypedFormat
 from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import TYPED, BadPayload, Job, Worker, task
-from telha_queue.worker.codecs.typed_format import TypedFormat
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 NOON = datetime(2026, 3, 1, 12, 0, 0, 5, UTC)

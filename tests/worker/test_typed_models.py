@@ -35,6 +35,8 @@ from pydantic.alias_generators import to_camel
 from telha_queue.errors import InvalidType
 from tests.worker.test_typed import codec_of
 
+pytestmark = pytest.mark.quick
+
 T = TypeVar("T")
 DAY = date(2027, 1, 4)
 

@@ -19,8 +19,8 @@ from pydantic import Field
 from pydantic_core import to_json
 
 from telha_queue._internal._typed import PlainFormat, Shape
-from telha_queue.worker.codecs.typed_format import TypedFormat, explain
-from telha_queue.worker.codecs.typed_shapes import ANY_SHAPE
+from telha_queue.tasks.codecs.typed_format import TypedFormat, explain
+from telha_queue.tasks.codecs.typed_shapes import ANY_SHAPE
 
 ANNOTATIONS = [
     *(Any, str, int, float, bool, NoneType, list, dict, list[float], list[int], list[list[str]], dict[str, Any]),
@@ -128,6 +128,7 @@ def test_damaged_payloads_agree():
         assert outcome(each.decode, payload) == outcome(each._decode, payload)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("annotation", [Any, dict, dict[str, Any], dict[str, list[float]] | None])
 def test_a_document_and_a_vector_are_not_validated_by_pydantic(annotation):
     arguments = TypedFormat.of_arguments({"text": str, "extra": annotation})
@@ -135,6 +136,7 @@ def test_a_document_and_a_vector_are_not_validated_by_pydantic(annotation):
     assert arguments.encode({"extra": {"v": [0.5]}, "text": "é\n"}) == '{"text":"é\\n","extra":{"v":[0.5]}}'.encode()
 
 
+@pytest.mark.quick
 def test_the_fast_path_can_be_copied():
     plain = copy.deepcopy(PlainFormat({"a": Shape([list], Shape([int]))}, refuse, refuse))
     assert plain.encode({"a": [1]}) == b'{"a":[1]}'

@@ -13,7 +13,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from pydantic import AfterValidator, BaseModel, Field, PlainSerializer, PrivateAttr, SecretStr, create_model
 
-from telha_queue.worker.codecs.typed_format import TypedFormat
+from telha_queue.tasks.codecs.typed_format import TypedFormat
 from tests.worker.test_typed_plain import ODD_VALUES, outcome
 
 Color, Word, Access = Enum("Color", "RED BLUE"), StrEnum("Word", "ONE TWO"), IntFlag("Access", "READ WRITE")
@@ -132,7 +132,6 @@ def assert_agree(form, value):
         assert outcome(form.decode, encoded) == outcome(form._decode, encoded)
 
 
-@pytest.mark.matrix(keep=["0"])
 @pytest.mark.parametrize("seed", range(3))
 def test_random_models_agree(seed):
     rng = Random(seed)
@@ -153,6 +152,7 @@ def test_every_value_agrees_in_every_field():
             assert_agree(in_model, cls.model_construct(a=value))
 
 
+@pytest.mark.quick
 def test_simple_models_skip_the_general_path(monkeypatch):
     monkeypatch.setattr(TypedFormat, "_encode", None)
     for annotation, values in SIMPLE:
@@ -162,6 +162,7 @@ def test_simple_models_skip_the_general_path(monkeypatch):
         assert form.decode(encoded)["model"].model_fields_set == {"a"}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("options", [{"default": [1]}, {"default_factory": lambda: [1]}])
 @pytest.mark.parametrize("change", [{"default": [], "default_factory": None}, {"default_factory": list}])
 def test_default_that_changes_after_the_first_use_is_written(options, change):

@@ -20,9 +20,11 @@ from pydantic_core import SchemaValidator
 from typing_extensions import TypedDict
 
 from telha_queue.errors import InvalidType
+from telha_queue.tasks.codecs import typed_schemas
 from telha_queue.worker import JSON, MSGPACK
-from telha_queue.worker.codecs import typed_schemas
 from tests.worker.test_typed import codec_of
+
+pytestmark = pytest.mark.quick
 
 
 class Text(TypedDict):
@@ -198,10 +200,7 @@ def test_receiver_may_use_an_iterator():
         (Iterable[str] | dict[str, int], {"a": 1}, {"a": 1}),
         (Iterable[int] | Iterable[str], iter("ab"), ["a", "b"]),
         (Iterable[int], iter(np.arange(2)), [0, 1]),
-        (Iterable, [UUID(int=1), Decimal(1).as_tuple()], [str(UUID(int=1)), [0, [1], 0]]),
-        (Iterable[Any], [iter([1]), {1: b"a"}], [[1], {"1": "YQ=="}]),
-        (Iterable[Any], [TextBlock(**PARTS[0])], [{"citations": None, **PARTS[0]}]),
-        (Iterable[dict], [{"due": date(2026, 1, 2)}], [{"due": "2026-01-02"}]),
+        (Iterable[Any], [iter([1]), {"a": (1,)}], [[1], {"a": [1]}]),
         (Iterable[TextBlock | Text], PARTS[:1], [TextBlock(**PARTS[0])]),
         (list[int], (1, 2), [1, 2]),
         (list[int], range(2), [0, 1]),

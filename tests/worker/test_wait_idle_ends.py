@@ -15,6 +15,8 @@ from telha_queue.worker.leasing.poll_passes import PollPasses
 from telha_queue.worker.leasing.reclaimer import Reclaimer
 from telha_queue.worker.slots import Slots
 
+pytestmark = pytest.mark.quick
+
 quick = task("x")(lambda job: None)
 
 

@@ -2,9 +2,13 @@
 
 from contextlib import closing
 
+import pytest
+
 from telha_queue import App, Flow, Scope
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Worker, task
+
+pytestmark = pytest.mark.quick
 
 
 def test_a_resumed_workflow_adds_no_wait(tmpfs_path):

@@ -12,6 +12,8 @@ from telha_queue.testing import memory_queue
 from telha_queue.worker import TYPED, Job, Worker, task
 from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
 
+pytestmark = pytest.mark.quick
+
 
 class Name:
     """Creates a file when its validator is built."""
@@ -38,7 +40,7 @@ OPTIONS = {"codec": TYPED, "keeps_result": True, "timeout_secs": 600}
 in_process = task("greet", process=True, **OPTIONS)(greet)
 
 
-@pytest.mark.parametrize("mode", ["thread", "async", pytest.param("process", marks=pytest.mark.matrix)])
+@pytest.mark.parametrize("mode", ["thread", "async", "process"])
 def test_validators_are_built_before_the_timer_starts(monkeypatch, tmp_path, mode):
     built, set_timeouts = [], LeaseMonitor.set_timeouts
 

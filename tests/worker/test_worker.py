@@ -15,6 +15,7 @@ from telha_queue.worker import JSON, MSGPACK, ErrorRules, Job, Permanent, Releas
 ACME = Scope.named("acme")
 
 
+@pytest.mark.quick
 def test_returning_handler_completes_job(queue, start_worker, wait_until):
     seen = []
 
@@ -107,6 +108,7 @@ def test_any_coroutine_exception_frees_slot(queue, start_worker, wait_until, err
     wait_until(lambda: worker.load()["general"].used == 0)
 
 
+@pytest.mark.quick
 def test_sync_handler_returning_coroutine_fails_with_hint(queue, start_worker, wait_until):
     async def coroutine() -> None: ...
 
@@ -117,6 +119,7 @@ def test_sync_handler_returning_coroutine_fails_with_hint(queue, start_worker, w
     assert "declare the task itself with async def" in queue.get(ACME, job.job_id).events[-1].detail
 
 
+@pytest.mark.quick
 def test_job_can_be_copied_but_has_no_result_attribute(queue, start_worker):
     @task("x")
     def x(job: Job) -> None:

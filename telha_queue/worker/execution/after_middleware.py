@@ -11,9 +11,9 @@ from collections.abc import Sequence
 from telha_queue._internal._worker import Ending
 from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.errors import JobError
-from telha_queue.worker.completing import Undecided
-from telha_queue.worker.execution.outcome import Done, Outcome, failure_of
-from telha_queue.worker.job import Job
+from telha_queue.tasks.completing import Undecided
+from telha_queue.tasks.job import Job
+from telha_queue.tasks.outcome import Done, Outcome, failure_of
 
 log = logging.getLogger("telha_queue.worker")
 

@@ -7,12 +7,12 @@ from collections.abc import Iterable, Mapping, Sequence, Set, Sized
 from contextlib import AsyncExitStack
 from typing import Any, SupportsIndex
 
-from telha_queue.worker.execution.forks import ForkBoundary
-from telha_queue.worker.execution.outcome import Failed, Outcome
-from telha_queue.worker.job import Job
-from telha_queue.worker.logs import current_job
-from telha_queue.worker.retry_classification import Permanent
-from telha_queue.worker.task import AnyTask
+from telha_queue.tasks.forks import ForkBoundary
+from telha_queue.tasks.job import Job
+from telha_queue.tasks.outcome import Failed, Outcome
+from telha_queue.tasks.retry_classification import Permanent
+from telha_queue.tasks.running import batch_scopes, current_job
+from telha_queue.tasks.task import AnyTask
 
 
 class Attempt:
@@ -52,9 +52,11 @@ async def run_batch_handler(task: AnyTask, attempts: Sequence[Attempt]) -> None:
     """Call the handler, unless there is no job, and store each job's value or error."""
     if not attempts:
         return
-    first = attempts[0]
-    current_job.set(first.job.record if len(attempts) == 1 else None)
-    columns = {name: _Column(attempt.arguments[name] for attempt in attempts) for name in first.arguments}
+    current_job.set(attempts[0].job.record if len(attempts) == 1 else None)
+    batch_scopes.set(frozenset(attempt.job.scope for attempt in attempts))
+    defaults = task._default_arguments
+    rows = [defaults | attempt.arguments if defaults else attempt.arguments for attempt in attempts]
+    columns = {name: _Column(row[name] for row in rows) for name in rows[0]}
     jobs = _Column(attempt.job for attempt in attempts)
     try:
         with ForkBoundary():  # a child must not exit the middleware, which may commit the parent's transaction

@@ -15,11 +15,11 @@ from collections.abc import Callable, Sequence
 
 from telha_queue.config import QueueConfig
 from telha_queue.job import Exact, JobRecord
+from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.lanes import Share
 from telha_queue.worker.policy import would_die_of_crash
 from telha_queue.worker.slots import Slots
-from telha_queue.worker.task import AnyTask
 
 
 def batch_size(task: AnyTask, record: JobRecord, config: QueueConfig) -> int:

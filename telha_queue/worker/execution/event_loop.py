@@ -20,7 +20,7 @@ from typing import Any, Generic, TypeVar, cast
 from weakref import WeakKeyDictionary
 
 from telha_queue._internal.platform import after_fork
-from telha_queue.worker.execution.forks import ForkBoundary, exit_child
+from telha_queue.tasks.forks import ForkBoundary, exit_child
 from telha_queue.worker.execution.stacks import task_stack
 from telha_queue.worker.execution.thread_pool import ThreadPool
 from telha_queue.worker.processes.cpus import usable_cpus

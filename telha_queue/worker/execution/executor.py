@@ -18,11 +18,9 @@ from traceback import FrameSummary
 
 from telha_queue._internal._worker import Phase
 from telha_queue.queue import Queue
-from telha_queue.worker.execution.backoff import with_backoff
-from telha_queue.worker.execution.batch_collector import RunningBatch
-from telha_queue.worker.execution.event_loop import EventLoop, outlast_threads
-from telha_queue.worker.execution.invoker import Invoker, job_context, log_ignored_error
-from telha_queue.worker.execution.outcome import (
+from telha_queue.schedules.periodic import PeriodicScheduler
+from telha_queue.tasks.backoff import with_backoff
+from telha_queue.tasks.outcome import (
     CANCELLED,
     DONE,
     Done,
@@ -32,6 +30,11 @@ from telha_queue.worker.execution.outcome import (
     failure_of,
     limit_result_size,
 )
+from telha_queue.tasks.retry_classification import ErrorRules
+from telha_queue.tasks.task import AnyTask
+from telha_queue.worker.execution.batch_collector import RunningBatch
+from telha_queue.worker.execution.event_loop import EventLoop, outlast_threads
+from telha_queue.worker.execution.invoker import Invoker, job_context, log_ignored_error
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stacks import handler_frames, thread_stack
 from telha_queue.worker.execution.thread_pool import ThreadPool
@@ -43,13 +46,10 @@ from telha_queue.worker.leasing.limited_outcomes import LimitedOutcomes
 from telha_queue.worker.leasing.lock_file import LockFile
 from telha_queue.worker.leasing.outcome_writer import OutcomeWriter
 from telha_queue.worker.monitoring.telemetry import is_observed
-from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.policy import exhausted_outcome
 from telha_queue.worker.processes.process_pool import ProcessPool
 from telha_queue.worker.reactions import add_guards, needs_guard
-from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.slots import Slots
-from telha_queue.worker.task import AnyTask
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -127,7 +127,7 @@ class Executor:
 
     def open_resources(self) -> None:
         """Open the lifespan's resources, unless they are open, and warm up the timed tasks. Raises ConfigError."""
-        self._invoker.lifespan.open()
+        self._invoker.open()
         self.telemetry.capture_base()
         for task in self._timed_tasks:
             if not task.limits.is_process:
@@ -148,7 +148,9 @@ class Executor:
         for job in jobs:
             if not job.task.limits.is_async:
                 thread_jobs.append(job)
-            elif (not may_be_held and job.start_if_plain(self._plain_tasks)) or (skipped := self._prepare(job)) is None:
+                continue
+            is_started = not (may_be_held or job.record.attempts) and job.start_if_plain(self._plain_tasks)
+            if is_started or (skipped := self._prepare(job)) is None:
                 async_jobs.append(job)
             else:
                 self._finish(job, skipped)
@@ -276,7 +278,7 @@ class Executor:
             self._continue()  # they must not wait for this handler
         holder.thread_id = threading.get_ident()
         outcomes: list[Outcome] | None
-        if not self._may_be_held and holder.start_if_plain(self._plain_tasks):
+        if not (self._may_be_held or holder.record.attempts) and holder.start_if_plain(self._plain_tasks):
             outcomes = self._invoker.call(holder.task, (holder,))
         else:
             if holder.task.limits.on_dead is not None:  # before the timers start
@@ -472,9 +474,12 @@ class Executor:
 
 
 def _is_plain(task: AnyTask) -> bool:
-    """Whether a job without headers, which cannot be a periodic tick, can go straight to the `Invoker`."""
+    """Whether the first attempt of a job without headers can go straight to the `Invoker`.
+
+    A job with headers may be a periodic tick, and one that has failed may have used up its task's attempts.
+    """
     limits = task.limits
-    settings = (limits.timeout_secs, limits.progress_secs, limits.default_max_attempts, limits.batch, limits.on_dead)
+    settings = (limits.timeout_secs, limits.progress_secs, limits.batch, limits.on_dead)
     return not limits.is_process and limits.on_cancel == "notify" and all(setting is None for setting in settings)
 
 

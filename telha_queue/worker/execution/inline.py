@@ -18,12 +18,12 @@ from telha_queue.engines.lease_status import status_of
 from telha_queue.errors import ConfigError, JobNotFound, LeaseConflict
 from telha_queue.job import Exact, JobRecord
 from telha_queue.queue import Queue
+from telha_queue.schedules.periodic import HANDOVER, PeriodicScheduler
+from telha_queue.schedules.stored_schedules import schedule_task
 from telha_queue.scope import Scope
-from telha_queue.worker.execution.backoff import with_backoff
-from telha_queue.worker.execution.batch_collector import batch_size
-from telha_queue.worker.execution.inline_loop import InlineLoop
-from telha_queue.worker.execution.invoker import Invoker, job_context, log_ignored_error
-from telha_queue.worker.execution.outcome import (
+from telha_queue.tasks.backoff import with_backoff
+from telha_queue.tasks.job import Job
+from telha_queue.tasks.outcome import (
     REJECTIONS,
     Done,
     Failed,
@@ -32,8 +32,12 @@ from telha_queue.worker.execution.outcome import (
     limit_result_size,
     rejection_failure,
 )
+from telha_queue.tasks.retry_classification import ErrorRules
+from telha_queue.tasks.task import AnyTask
+from telha_queue.worker.execution.batch_collector import batch_size
+from telha_queue.worker.execution.inline_loop import InlineLoop
+from telha_queue.worker.execution.invoker import Invoker, job_context, log_ignored_error
 from telha_queue.worker.hooks import Lifespan, Middleware, ResourceFactory, validate_hooks
-from telha_queue.worker.job import Job
 from telha_queue.worker.leasing.external_commits import (
     adopt_completion,
     complete_deferred,
@@ -43,13 +47,9 @@ from telha_queue.worker.leasing.external_commits import (
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
 from telha_queue.worker.leasing.outcome_writer import requeue, to_failure
 from telha_queue.worker.leasing.stop_reports import report_stop
-from telha_queue.worker.periodic import HANDOVER, PeriodicScheduler
 from telha_queue.worker.policy import exhausted_outcome, resolve_policy
 from telha_queue.worker.postponed import PostponedJobs
 from telha_queue.worker.reactions import add_guards, store_failure, with_guard
-from telha_queue.worker.retry_classification import ErrorRules
-from telha_queue.worker.scheduling.stored_schedules import schedule_task
-from telha_queue.worker.task import AnyTask
 
 CRASH_POINTS = ("leased", "handled", "settled")
 """Where a crash can be simulated: before the handler, after the handler, and after the outcome is written."""
@@ -70,7 +70,6 @@ def run_due(
     lost_after: int = 0,
     middleware: Iterable[Middleware] = (),
     lifespan: Mapping[str, ResourceFactory] | None = None,
-    applies_max_attempts: bool = False,
     lease_grace_secs: float | timedelta | None = None,
     late: str | None = None,
     preset: str | None = None,
@@ -90,9 +89,7 @@ def run_due(
     """
     if lost_at is not None and lost_at not in CRASH_POINTS:
         raise ConfigError(f"lost_at must be one of {', '.join(CRASH_POINTS)}, not {lost_at!r}")
-    policy = resolve_policy(
-        preset, rules=rules, applies_max_attempts=applies_max_attempts, lease_grace_secs=lease_grace_secs, late=late
-    )
+    policy = resolve_policy(preset, rules=rules, lease_grace_secs=lease_grace_secs, late=late)
     by_kind = {task.kind: policy.apply(task) for task in with_guard([*tasks])}
     if stored_schedules:
         by_kind[SCHEDULE_KIND] = schedule_task()

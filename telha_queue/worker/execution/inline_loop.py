@@ -10,8 +10,8 @@ from contextlib import suppress
 from contextvars import copy_context
 from typing import Any, TypeVar
 
+from telha_queue.tasks.forks import ForkBoundary
 from telha_queue.worker.execution.event_loop import LoopThread
-from telha_queue.worker.execution.forks import ForkBoundary
 
 T = TypeVar("T")
 

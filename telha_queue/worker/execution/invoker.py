@@ -21,18 +21,25 @@ from typing import Any, TypeVar
 from telha_queue._internal._worker import Ending
 from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.config import HARD_PAYLOAD_BYTES
+from telha_queue.tasks.codecs.typed import TypedCodec
+from telha_queue.tasks.forks import ForkBoundary
+from telha_queue.tasks.job import Job
+from telha_queue.tasks.outcome import CANCELLED, DONE, Done, Failed, Outcome, failure_of, limit_result_size
+from telha_queue.tasks.retry_classification import ErrorRules, Released, classify_exception
+from telha_queue.tasks.running import current_job
+from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.after_middleware import finish_blocks, has_unfinished_block
 from telha_queue.worker.execution.batch_call import Attempt, fail_remaining, retry_if_shared, run_batch_handler
 from telha_queue.worker.execution.event_loop import LoopThread
-from telha_queue.worker.execution.forks import ForkBoundary
-from telha_queue.worker.execution.outcome import CANCELLED, DONE, Done, Failed, Outcome, failure_of, limit_result_size
-from telha_queue.worker.hooks import Hooks, Lifespan, Middleware, create_manager, is_async_manager
-from telha_queue.worker.job import Job
-from telha_queue.worker.logs import current_job
+from telha_queue.worker.hooks import (
+    Hooks,
+    Lifespan,
+    Middleware,
+    create_manager,
+    is_async_manager,
+    with_django_middleware,
+)
 from telha_queue.worker.monitoring.telemetry import Telemetry, is_observed
-from telha_queue.worker.retry_classification import ErrorRules, Released, classify_exception
-from telha_queue.worker.task import AnyTask
-from telha_queue.worker.typed import TypedCodec
 
 T = TypeVar("T")
 
@@ -62,6 +69,11 @@ class Invoker:
         self._boundary = ForkBoundary()
         self.lifespan = Lifespan(hooks, loop)
         self._warnings = WarnOnce(log)
+
+    def open(self) -> None:
+        """Prepare a worker or a task process for its jobs. Idempotent. Raises ConfigError if a resource cannot open."""
+        self.lifespan.open()
+        self._middleware = with_django_middleware(self._middleware)  # a resource may have set Django up
 
     def call(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         """Run a synchronous handler in the calling thread, and return one outcome per job."""
@@ -219,9 +231,7 @@ class Invoker:
         """Convert the value or exception that has passed through a job's middleware."""
         if error is not None:
             self.telemetry.set_error(job, error)
-            # For compatibility, the rules classify a cancellation only in a single synchronous job without hooks.
-            retries_cancellation = task.limits.is_async or task.limits.batch is not None or self._has_hooks
-            if retries_cancellation and isinstance(error, asyncio.CancelledError):
+            if task.limits.is_async and isinstance(error, asyncio.CancelledError):
                 return CANCELLED
             return classify_exception(error, self._rules)
         # An awaited handler has run, whatever it returns. That says nothing about the items of a batch.
@@ -231,7 +241,7 @@ class Invoker:
             return DONE
         if job._has_written_outcome:
             if value is not None and job._completion is not None and not job._completion.has_value:
-                self._warnings.warn(("value", task.kind), _IGNORED_VALUE, job.job_id, task.kind)
+                log.error(_IGNORED_VALUE, job.job_id, task.kind)
             return DONE
         try:
             result = task.encoded(value)

@@ -9,18 +9,16 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Self
 
-from telha_queue._internal._facade import token
 from telha_queue._internal._worker import RunningJobBase
 from telha_queue._internal.locks import renew_in_forks
-from telha_queue.engines.lease_status import status_of
-from telha_queue.errors import JobError, LeaseConflict, UnsupportedByEngine
+from telha_queue.errors import JobError, LeaseConflict
 from telha_queue.job import JobRecord, LeaseStatus
 from telha_queue.keeper import Held
 from telha_queue.queue import Queue
-from telha_queue.worker.execution.outcome import Outcome
-from telha_queue.worker.job import Job
+from telha_queue.tasks.job import Job
+from telha_queue.tasks.outcome import Outcome
+from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.lanes import Share
-from telha_queue.worker.task import AnyTask
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -69,10 +67,7 @@ class RunningJob(RunningJobBase, Job):
             return
         status: LeaseStatus = "lost"
         with suppress(JobError):
-            try:
-                [status] = self.queue.check_leases([self.record])
-            except UnsupportedByEngine:  # an older server or owner
-                status = status_of(token(self.record), self.queue.get(self.record.scope, self.record.job_id))
+            [status] = self.queue.check_leases([self.record])
         self.end_lease(status)
 
     def _report_progress(self, update: tuple[float, str | None] | None) -> None:

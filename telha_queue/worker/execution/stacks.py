@@ -18,7 +18,7 @@ from multiprocessing.connection import Connection, wait
 from traceback import FrameSummary
 from typing import Any
 
-from telha_queue.worker.execution.outcome import MAX_FRAMES, RUNTIME_DIRS
+from telha_queue.tasks.outcome import MAX_FRAMES, RUNTIME_DIRS
 
 if sys.platform != "win32":
     _STACK_SIGNAL = signal.SIGRTMAX - 2 if hasattr(signal, "SIGRTMAX") else signal.SIGUSR2  # QEMU reserves the last two

@@ -14,9 +14,9 @@ from typing import Any
 from telha_queue._internal._worker import longest_run_secs
 from telha_queue.config import CONTROL_KINDS, MAX_BATCH_JOBS, MIN_PREFETCH_ATTEMPTS
 from telha_queue.job import Exact
+from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.slots import MAX_HELD_BYTES, Slots
-from telha_queue.worker.task import AnyTask
 
 WORK_SECS = 0.05
 """How much work is held. A job is short if it takes less."""

@@ -9,7 +9,7 @@ from contextlib import suppress
 
 from telha_queue._internal._worker import Phase
 from telha_queue.config import MAX_CHECKED_LEASES
-from telha_queue.errors import JobError, UnsupportedByEngine
+from telha_queue.errors import JobError
 from telha_queue.queue import Queue
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.slots import Slots
@@ -17,7 +17,6 @@ from telha_queue.worker.slots import Slots
 INTERVAL_SECS = 0.5
 MIN_RUN_SECS = 0.4
 """Shorter jobs cause no read."""
-_UNSUPPORTED_RETRY_SECS = 60.0
 
 
 class CancellationWatcher:
@@ -27,7 +26,6 @@ class CancellationWatcher:
         self._queue = queue
         self._slots = slots
         self._interrupt = interrupt
-        self._next_read_at = 0.0
         self._stopping = threading.Event()
         self._thread = threading.Thread(target=self._run, name="telha-cancellations", daemon=True)
 
@@ -47,7 +45,7 @@ class CancellationWatcher:
     def _check(self) -> None:
         holders = [holder for holder in self._slots.running() if holder.phase is not Phase.FINISHING]
         jobs = [job for holder in holders for job in _unfinished(holder) if _needs_check(job)]
-        if jobs and time.monotonic() >= self._next_read_at:
+        if jobs:
             self._read(sorted(jobs, key=lambda job: job.checked_at)[:MAX_CHECKED_LEASES])
         for holder in holders:
             if holder.task.limits.on_cancel == "interrupt" and not holder.is_interrupted:
@@ -57,11 +55,7 @@ class CancellationWatcher:
 
     def _read(self, jobs: Sequence[RunningJob]) -> None:
         now = time.monotonic()
-        try:
-            statuses = self._queue.check_leases([job.record for job in jobs])
-        except UnsupportedByEngine:  # an older server or owner, which may yet be upgraded
-            self._next_read_at = now + _UNSUPPORTED_RETRY_SECS
-            return
+        statuses = self._queue.check_leases([job.record for job in jobs])
         for job, status in zip(jobs, statuses, strict=True):
             job.checked_at = now
             # "lost" is left to the renewal, because the handler may have just finished the job itself.

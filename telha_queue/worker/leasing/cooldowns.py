@@ -9,7 +9,7 @@ from telha_queue.errors import JobError
 from telha_queue.facade.throttling import LimitSpec, held_keys, record_limit_key
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
-from telha_queue.worker.execution.outcome import Requeued
+from telha_queue.tasks.outcome import Requeued
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.slots import Slots
 

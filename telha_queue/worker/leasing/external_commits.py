@@ -14,10 +14,10 @@ may have no second connection until the transaction ends.
 from __future__ import annotations
 
 from functools import partial
+from typing import Any
 
 from telha_queue._internal._worker import Ending
 from telha_queue._internal.skip_locked import skipping_locked
-from telha_queue.engines.optional import has_database
 from telha_queue.errors import (
     InvalidArgument,
     JobError,
@@ -29,10 +29,10 @@ from telha_queue.errors import (
 )
 from telha_queue.facade.buffered_reports import commit_with_reports
 from telha_queue.job import JobRecord, JobState
-from telha_queue.worker.completing import commit_or_postpone
+from telha_queue.tasks.completing import commit_or_postpone
+from telha_queue.tasks.job import Job
+from telha_queue.tasks.outcome import Done, Failed, Outcome, summarize
 from telha_queue.worker.execution.invoker import log_ignored_error
-from telha_queue.worker.execution.outcome import Done, Failed, Outcome, summarize
-from telha_queue.worker.job import Job
 
 _NOT_COMMITTED = Failed(
     "the transaction of completing(using=...) did not commit; commit it before the handler or its middleware ends"
@@ -84,8 +84,8 @@ def adopt_completion(job: Job, outcome: Outcome, rejection: object) -> bool:
 
     The application's transaction releases no dependents and wakes no waiters. Raises if the job cannot be read.
     """
-    engine = job.queue._engine
-    if not _shows_completion(job, rejection) or not has_database(engine):
+    engine: Any = job.queue._engine
+    if not _shows_completion(job, rejection) or not engine.capabilities.has_database:
         return False
     if job._ending_record is None and job.job_id.bytes not in engine.updated_by_application.copy():
         return False  # another caller has used this lease, so the handler has lost it, as on the other engines

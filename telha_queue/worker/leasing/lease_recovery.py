@@ -15,7 +15,7 @@ from telha_queue.errors import InvalidTransition, JobLocked, JobNotFound, Permis
 from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.queue import MAX_LIST, Queue
 from telha_queue.scope import Scope
-from telha_queue.worker.task import AnyTask
+from telha_queue.tasks.task import AnyTask
 
 log = logging.getLogger("telha_queue.worker")
 

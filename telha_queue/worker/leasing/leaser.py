@@ -11,6 +11,7 @@ from telha_queue.job import Exact, JobRecord
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.lanes import Share
@@ -18,7 +19,6 @@ from telha_queue.worker.leasing.lease_monitor import UNBOUNDED_SECS, LeaseMonito
 from telha_queue.worker.leasing.releasing import give_back
 from telha_queue.worker.leasing.suspects import Suspects
 from telha_queue.worker.slots import Slots
-from telha_queue.worker.task import AnyTask
 
 
 class Leaser:

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from uuid import UUID
 
-from telha_queue.errors import JobError, JobNotFound, PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import JobError, JobNotFound, PermissionDenied
 from telha_queue.facade.throttling import LimitSpec, kinds_under
 from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.limits import THROTTLE_DETAIL, WaitReason
@@ -58,8 +58,6 @@ class LimitedBacklog:
             return self._queue.why_waiting(job)
         except JobNotFound:
             return []
-        except UnsupportedByEngine:  # a server without limits, on which only a pause holds back a due job
-            return [WaitReason("pause")]
 
     def _will_end(self, wait: WaitReason) -> bool:
         if wait.reason == "ordered":

@@ -13,10 +13,10 @@ from collections.abc import Callable
 from contextlib import suppress
 
 from telha_queue._internal._worker import Ending, Phase
-from telha_queue.errors import JobError, StorageError, UnsupportedByEngine
+from telha_queue.errors import JobError, StorageError
 from telha_queue.facade.throttling import LimitSpec, record_limit_key
 from telha_queue.queue import Queue
-from telha_queue.worker.execution.outcome import Outcome
+from telha_queue.tasks.outcome import Outcome
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
 from telha_queue.worker.leasing.outcome_writer import OutcomeWriter
@@ -115,8 +115,6 @@ class LimitedOutcomes:
         """Return the limits that have slots, or None if the queue refuses to list them. Raises StorageError."""
         try:
             return [limit for limit in self._queue._limit_specs() if limit.running is not None or limit.ordered]
-        except UnsupportedByEngine:
-            return []
         except StorageError:
             raise
         except JobError:

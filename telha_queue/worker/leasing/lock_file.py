@@ -33,7 +33,6 @@ from telha_queue._internal._worker import pack_leases
 from telha_queue._internal.descriptors import Descriptor
 from telha_queue._internal.platform import IS_LINUX, after_fork
 from telha_queue._internal.text import environment_value
-from telha_queue.engines.optional import has_address
 from telha_queue.job import Lease
 from telha_queue.queue import Queue
 from telha_queue.render.disk import directory_of
@@ -56,7 +55,7 @@ _STALE_SECS = 7 * 86_400
 _MAX_LIVE_CHECKS = 16
 """Bounds the cost of a search among many live workers, all of which search."""
 _SEARCHABLE_NAME = re.compile(r"\w+-\w+-(?:all|(?P<scope>[0-9a-f]{64}))\.(?:lock|(?P<first_search_secs>\d+)\.dead)")
-"""Release 0.4.0 shares the layout of the contents, which has no spare field."""
+"""The scope to search is in the name, because the header has no spare field."""
 _SEARCH_PERIOD_SECS = 300
 """How long after a worker's death its last call may commit and still be found. This is the default lease TTL."""
 _SEARCH_BACKOFF = 0.25
@@ -90,7 +89,7 @@ class LockDirectory(NamedTuple):
         if sys.platform == "win32":
             return None
         parent, address = directory_of(queue), ""
-        if has_address(queue._engine):
+        if queue._engine.client_identity:
             parent, address = _machine_directory(), queue._engine.client_identity
         elif parent is None:
             return None

@@ -1,4 +1,4 @@
-"""Finds out what a worker's token and queue allow, with calls that change nothing."""
+"""Finds out what a worker's token allows, with calls that change nothing."""
 
 from __future__ import annotations
 
@@ -6,12 +6,17 @@ from collections.abc import Callable
 from uuid import UUID
 
 from telha_queue.config import SIGNAL_KIND
-from telha_queue.errors import ConfigError, JobError, PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import ConfigError, JobError, PermissionDenied
 from telha_queue.facade.operations import Permission
-from telha_queue.job import Lease
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 
+_NEEDED = {
+    "workflows": (Permission.READ, Permission.WRITE, Permission.ENQUEUE),
+    "output": (Permission.READ, Permission.WRITE),
+    "on_dead": (Permission.ENQUEUE,),
+}
+"""The permissions that each feature needs besides that to lease."""
 _NO_JOB = UUID(int=0)
 _NO_TENANT = Scope.named("telha.permission-check")
 """Only a token for all scopes can access it. A server would replace None with a token's only scope."""
@@ -35,34 +40,17 @@ def may_enqueue(queue: Queue, scope: Scope | None) -> bool:
 
 
 def require_feature(queue: Queue, scope: Scope | None, feature: str) -> None:
-    """Raise ConfigError unless a worker of this scope can use "workflows" or "output"."""
-    if queue._engine.capabilities.remote:
-        _require_permissions(queue, scope, feature)
-    _require_support(queue, scope, feature)
-
-
-def _require_permissions(queue: Queue, scope: Scope | None, feature: str) -> None:
-    """Raise ConfigError unless the token may lease jobs and store rows, and for "workflows" enqueue children."""
+    """Raise ConfigError unless the token lets a worker of this scope use "workflows", "output" or "on_dead"."""
+    if not queue._engine.capabilities.remote:
+        return
     if denial := _denial(lambda: queue.ready_ticket(scope)):  # first, since the scope may be at fault
         raise ConfigError(str(denial))
-    probes = _probes(queue, scope)
-    if feature != "workflows":
-        del probes[Permission.ENQUEUE]
-    if missing := [permission for permission, probe in probes.items() if _denial(probe)]:
+    needed, probes = _NEEDED[feature], _probes(queue, scope)
+    if missing := [permission for permission in needed if _denial(probes[permission])]:
         raise ConfigError(
-            f"the token lacks {' and '.join(missing)}, but a worker with {feature} needs {', '.join(probes)} and "
+            f"the token lacks {' and '.join(missing)}, but a worker with {feature} needs {', '.join(needed)} and "
             f"{Permission.LEASE}; create one that has all of them with telha token create"
         )
-
-
-def _require_support(queue: Queue, scope: Scope | None, feature: str) -> None:
-    """Raise ConfigError if the server or the queue's owner cannot store rows under a lease, before a job runs."""
-    try:
-        with queue.transaction() as tx:
-            tx.extend(Lease(Scope((scope or Scope.SYSTEM).key), _NO_JOB, "probe", 1))
-    except JobError as error:  # normally because the job does not exist
-        if isinstance(error, UnsupportedByEngine):
-            raise ConfigError(f"this queue does not support {feature}: {error}") from None
 
 
 def _probes(queue: Queue, scope: Scope | None) -> dict[Permission, Callable[[], object]]:

@@ -12,7 +12,6 @@ import threading
 import time
 from collections.abc import Callable, Sequence
 
-from telha_queue.config import MAX_KINDS
 from telha_queue.errors import (
     InvalidArgument,
     JobError,
@@ -20,27 +19,23 @@ from telha_queue.errors import (
     StorageError,
     StoreClosed,
     Unauthenticated,
-    UnsupportedByEngine,
 )
 from telha_queue.facade.throttling import is_metered, kinds_under
 from telha_queue.job import Exact
-from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue
+from telha_queue.schedules.periodic import PeriodicScheduler
 from telha_queue.scope import Scope
+from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.batch_collector import BatchCollector
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.lanes import Share
 from telha_queue.worker.leasing.auto_prefetch import AutoPrefetch
-from telha_queue.worker.leasing.lease_monitor import LeaseMonitor
 from telha_queue.worker.leasing.lease_recovery import LeaseRecovery
 from telha_queue.worker.leasing.leaser import Leaser
 from telha_queue.worker.leasing.poll_passes import PollPasses
 from telha_queue.worker.leasing.refills import Refills
-from telha_queue.worker.leasing.suspects import Suspects
-from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.slots import Slots
-from telha_queue.worker.task import AnyTask
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -57,24 +52,19 @@ class Poller:
     def __init__(
         self,
         queue: Queue,
-        keeper: LeaseKeeper,
-        monitor: LeaseMonitor,
+        leaser: Leaser,
         slots: Slots,
         scheduler: PeriodicScheduler,
         tasks: dict[str, AnyTask],
         *,
         scope: Scope | None,
-        worker_id: str,
-        lease_ttl_secs: Callable[[], float | None],
         recovery: LeaseRecovery | None,
         prefetch: AutoPrefetch | None,
         reaps: bool,
         start: Callable[[Sequence[RunningJob]], None],
         release: Callable[[RunningJob], None],
-        on_leased: Callable[[Sequence[RunningJob]], None],
         on_error: Callable[[StorageError | None], None],
         awaits_signals: Callable[[], bool],
-        suspects: Suspects,
         deadline: StopDeadline,
     ) -> None:
         self._queue = queue
@@ -90,24 +80,12 @@ class Poller:
         self._spare_due_at = math.inf
         self._start_jobs = start
         self._stopping = threading.Event()
-        self._leaser = Leaser(
-            queue,
-            keeper,
-            monitor,
-            slots,
-            tasks,
-            scope=scope,
-            worker_id=worker_id,
-            lease_ttl_secs=lease_ttl_secs,
-            on_leased=on_leased,
-            suspects=suspects,
-            deadline=deadline,
-        )
+        self._leaser = leaser
         has_batches = any(task.limits.batch is not None for task in tasks.values())
-        self._batches = BatchCollector(slots, self._leaser.lease, start, release) if has_batches else None
+        self._batches = BatchCollector(slots, leaser.lease, start, release) if has_batches else None
         self.refills = Refills(
             slots,
-            self._leaser,
+            leaser,
             prefetch,
             recovery,
             self._batches,
@@ -139,18 +117,6 @@ class Poller:
         self._thread = threading.Thread(target=self._run, name="telha-poller", daemon=True)
         self._waker = threading.Thread()
         """The latest thread of `_start_waker`. Initially a placeholder that never starts."""
-
-    def check_access(self) -> None:
-        """Raise the error with which the queue would reject this worker's leases."""
-        ticket = self._queue.ready_ticket(self._scope)
-        if len(self._tasks) > MAX_KINDS:
-            try:
-                self._queue.next_due(self._scope, self._slots.shares[-1].kinds, ticket)
-            except (InvalidArgument, UnsupportedByEngine):
-                raise InvalidArgument(
-                    f"this worker has {len(self._tasks)} tasks, but the queue's server or owner is an older release "
-                    f"that accepts at most {MAX_KINDS}; upgrade and restart it, or divide the tasks among workers"
-                ) from None
 
     def start(self) -> None:
         self._thread.start()

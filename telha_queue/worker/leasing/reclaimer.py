@@ -19,13 +19,13 @@ from uuid import UUID
 from telha_queue._internal._facade import LeaseToken
 from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.config import MAX_CHECKED_LEASES
-from telha_queue.engines.optional import finds_leases
-from telha_queue.errors import JobError, JobLocked, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import JobError, JobLocked, JobNotFound, LeaseConflict, PermissionDenied
 from telha_queue.job import WORKER_DIED, DeadJob, JobRecord, JobState, Lease
 from telha_queue.model.workflow_rows import Rows
 from telha_queue.queue import MAX_LIST, Queue
 from telha_queue.reaper import log_dead
 from telha_queue.scope import Scope
+from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.leasing.lock_file import (
@@ -40,7 +40,6 @@ from telha_queue.worker.leasing.lock_file import (
 )
 from telha_queue.worker.leasing.stop_reports import report_stop
 from telha_queue.worker.reactions import guard_before_reclaim, reactions_of
-from telha_queue.worker.task import AnyTask
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -134,7 +133,7 @@ class Reclaimer:
             with suppress(JobError):  # the file remains for the next pass, and the poller reports outages
                 try:
                     self._reclaim_file(directory, file, list_leases)
-                except (UnsupportedByEngine, PermissionDenied, ValueError) as error:  # an older server, or damage
+                except (PermissionDenied, ValueError) as error:  # a ValueError means damage
                     discard(file, str(error))
 
     def _reclaim_file(self, directory: LockDirectory, file: BinaryIO, list_leases: _Listing) -> None:
@@ -164,11 +163,11 @@ class Reclaimer:
         return [lease._replace(worker_id=holder) for lease in leases if lease.worker_id.endswith(holder)]
 
     def _held_leases(self, search: Search, holder: str) -> list[Lease] | None:
-        """Have the process that stores the jobs select them. Returns None if it is this one, or an older release."""
-        if finds_leases(engine := self._queue._engine):
-            with suppress(UnsupportedByEngine):
-                tokens = engine.held_leases(None if search.scope is None else search.scope.key, holder)
-                return [*map(_lease_of, tokens)]
+        """Have the process that stores the jobs select them. Returns None if it is this one."""
+        engine = self._queue._engine
+        if engine.capabilities.remote or engine.capabilities.networked:
+            tokens = engine.held_leases(None if search.scope is None else search.scope.key, holder)
+            return [*map(_lease_of, tokens)]
         return None
 
     def _list_leases(self, search: Search) -> list[Lease]:

@@ -12,7 +12,7 @@ from telha_queue.errors import JobError
 from telha_queue.job import JobRecord
 from telha_queue.model.workflow_rows import place_of
 from telha_queue.queue import Queue
-from telha_queue.worker.codecs import JSON
+from telha_queue.tasks.codecs import JSON
 
 STOPPED_HEADER = "telha-stopped"
 """Holds the generation of the lease."""

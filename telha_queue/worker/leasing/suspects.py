@@ -26,17 +26,17 @@ from typing import NamedTuple
 from uuid import UUID
 
 from telha_queue._internal.platform import after_fork
-from telha_queue.errors import JobError, UnsupportedByEngine
+from telha_queue.errors import JobError
 from telha_queue.facade.throttling import is_metered, record_limit_key
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from telha_queue.tasks.outcome import Outcome, Requeued
+from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.batch_collector import batch_size
-from telha_queue.worker.execution.outcome import Outcome, Requeued
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.leasing.releasing import release_all
 from telha_queue.worker.policy import would_die_of_crash
-from telha_queue.worker.task import AnyTask
 
 MIN_DELAY_SECS, MAX_DELAY_SECS = 1.5, 2.5
 """Each release has a random delay, so that suspects return singly, and not in step with a crash."""
@@ -193,8 +193,6 @@ class Suspects:
         """Omit the jobs that have waited enough, could expire, or would use up a rate or budget with each lease."""
         try:
             metered = [*filter(is_metered, self._queue._limit_specs())]
-        except UnsupportedByEngine:  # a server without limits
-            metered = []
         except JobError:  # any of them may be metered
             return set()
         return {

@@ -40,6 +40,8 @@ class RunLoop:
     poller: Poller
     memory: MemoryLimit | None
     stop_notice: StopNotice = field(default_factory=StopNotice, init=False)
+    on_open: Callable[[], None] | None = field(default=None, init=False)
+    """Called after the lifespan has opened, and before the first job. Set it before `run`."""
     on_stop: Callable[[float], None] | None = field(default=None, init=False)
     """Receives the grace period whenever the worker must stop, also in a signal handler. Set it before `run`."""
     has_begun: bool = field(default=False, init=False)
@@ -49,6 +51,8 @@ class RunLoop:
     def run(self, *, until_idle: bool, has_max_jobs: bool, wait_for_limits: bool) -> int:
         """Run a worker whose resources are open, and return its exit code."""
         worker, settings, link = self.worker, self.settings, self.settings.link
+        if self.on_open is not None:
+            self.on_open()
         self._check_startup_memory()
         self.has_begun = True
         with (

@@ -8,8 +8,9 @@ from dataclasses import dataclass, field
 
 from telha_queue._internal._worker import Phase
 from telha_queue.keeper import LeaseKeeper
+from telha_queue.tasks.outcome import Requeued
+from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.executor import Executor
-from telha_queue.worker.execution.outcome import Requeued
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stop_deadline import StopDeadline
 from telha_queue.worker.leasing.cancellations import CancellationWatcher
@@ -26,7 +27,6 @@ from telha_queue.worker.monitoring.running_steps import StepWatcher
 from telha_queue.worker.postponed import PostponedJobs
 from telha_queue.worker.processes.stop_notice import StopNotice
 from telha_queue.worker.slots import Slots
-from telha_queue.worker.task import AnyTask
 
 log = logging.getLogger("telha_queue.worker")
 

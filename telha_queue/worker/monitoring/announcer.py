@@ -8,15 +8,15 @@ from collections.abc import Callable
 from contextlib import suppress
 
 from telha_queue.config import MAX_FILTER_KINDS
-from telha_queue.errors import JobError, StorageError, UnsupportedByEngine
+from telha_queue.errors import JobError, StorageError
 from telha_queue.facade.batch_sizes import batch_sizes_as_kinds
 from telha_queue.facade.full_limits import limits_as_kinds
 from telha_queue.job import Exact
 from telha_queue.queue import Queue
 from telha_queue.reports import DRAINING_KIND, WORKER_HEARTBEAT_SECS
+from telha_queue.schedules.periodic import PeriodicScheduler
 from telha_queue.scope import Scope
 from telha_queue.worker.execution.stop_deadline import StopDeadline
-from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.slots import Slots
 
 log = logging.getLogger("telha_queue.worker")
@@ -103,8 +103,8 @@ class Announcer:
                 running=len(self._slots.running()),
                 schedules=self._scheduler.schedules(),
             )
-        except (UnsupportedByEngine, StorageError, MemoryError):
-            pass  # an older server may yet be upgraded, and the poller reports outages
+        except (StorageError, MemoryError):
+            pass  # the poller reports outages
         except JobError as error:
             if not self._has_warned:
                 self._has_warned = True

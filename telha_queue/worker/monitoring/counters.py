@@ -12,8 +12,8 @@ from operator import attrgetter
 
 from telha_queue._internal._worker import Histogram, count_jobs
 from telha_queue.errors import JobNotFound, LeaseConflict
-from telha_queue.job import JobRecord, JobState
-from telha_queue.worker.execution.outcome import Done, Failed, Requeued
+from telha_queue.job import JobRecord
+from telha_queue.tasks.outcome import Done, Failed, Requeued, is_fatal
 from telha_queue.worker.execution.running_job import RunningJob
 
 BOUNDS_SECS = (0.001, 0.005, 0.025, 0.1, 0.5, 1, 5, 15, 60, 300, 1800)
@@ -32,7 +32,7 @@ ENDINGS = (
 )
 """Values of the `ending` label.
 
-failed: the attempt failed and the job will be retried.
+failed: the attempt failed and the job will be retried, or a newer job has replaced it.
 timeout, crashed: counted in addition to `failed` or `dead`.
 throttled: the handler raised `Throttled`; not counted as `released`.
 cancelled: the outcome was rejected because the job was cancelled while it ran.
@@ -83,7 +83,7 @@ class Counters:
         elif not isinstance(job.write_result, JobRecord):
             endings["unwritten"] += 1
         elif isinstance(outcome, Failed):
-            endings["dead" if job.write_result.state is JobState.DEAD else "failed"] += 1
+            endings["dead" if is_fatal(job.write_result.dead_reason) else "failed"] += 1
             if outcome.cause != "error":
                 endings["timeout" if outcome.cause == "timeout" else "crashed"] += 1
         else:

@@ -10,13 +10,13 @@ from contextlib import suppress
 from datetime import UTC, datetime
 
 from telha_queue.job import JobRecord, JobState
-from telha_queue.worker.execution.outcome import (
+from telha_queue.tasks.outcome import (
     MAX_ERROR_CHARACTERS,
     Failed,
     error_message,
     skip_worker_frames,
 )
-from telha_queue.worker.logs import enable_loggers, job_fields
+from telha_queue.worker.logs import TracebackText, enable_loggers, job_fields
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -58,7 +58,8 @@ class FailureLog:
                     logging.Formatter().formatException(info)
                     record.exc_info = info
             if details and not record.exc_info:
-                record.exc_text = failed.error.replace("\n  File ", "\nTraceback (most recent call last):\n  File ", 1)
+                text = failed.error.replace("\n  File ", "\nTraceback (most recent call last):\n  File ", 1)
+                record.exc_info = TracebackText.exc_info(text)
             if frames and not log.hasHandlers():  # on bare stderr, a traceback would look like a crash of the program
                 record.exc_text = '  File "{}", line {}, in {}'.format(*frames[-1])
         _keep_loggers_enabled()
@@ -85,7 +86,9 @@ def _keep_loggers_enabled() -> None:
 
 def _record(job: JobRecord, fields: dict[str, object], summary: str) -> logging.LogRecord:
     values: tuple[object, ...]
-    if job.state is JobState.DEAD:
+    if job.dead_reason == "cancelled":
+        level, text, values = logging.WARNING, "failed, and a newer job has replaced it: %s", (summary,)
+    elif job.state is JobState.DEAD:
         level, text, values = logging.ERROR, "is dead, %s: %s", (job.dead_reason, summary)
     else:
         due_us = job.not_before or job.events[-1].at

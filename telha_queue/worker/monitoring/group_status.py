@@ -88,8 +88,8 @@ class GroupStatus:
         return {name: Load(*(total[field] for field in Load._fields)) for name, total in totals.items()}
 
     def full_limits(self) -> dict[str, int]:
-        """Add up the limits that are full in some process. After a rollback, a restarted process may report none."""
-        return sum((Counter(report.status.get("full_limits")) for report in self._current()), Counter())
+        """Add up the limits that are full in some process."""
+        return sum((Counter(full) for full in self._values("full_limits")), Counter())
 
     def status(self) -> dict[str, Any]:
         """Return the fields of `Worker.status`, plus `processes`, `restarts` and `recycles`."""

@@ -7,17 +7,15 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from traceback import format_list
 
-from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.errors import LeaseConflict, PermissionDenied, StorageError, StoreClosed, Unauthenticated
-from telha_queue.job import JobRecord, JobState
-from telha_queue.worker.execution.outcome import Failed, Requeued, free_locals
+from telha_queue.job import JobRecord
+from telha_queue.tasks.outcome import Failed, Requeued, free_locals, is_fatal
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.leasing.stop_reports import report_stop
 from telha_queue.worker.monitoring.failure_log import FailureLog
 from telha_queue.worker.monitoring.log_stalls import TimedLogger, timed_log_call
 from telha_queue.worker.monitoring.status import WorkerView
 from telha_queue.worker.monitoring.telemetry import Telemetry
-from telha_queue.worker.policy import warn_of_ignored_attempts
 
 log = TimedLogger(logging.getLogger("telha_queue.worker"))
 
@@ -29,7 +27,6 @@ class OutcomeReporter:
         self._worker = worker
         self._telemetry = telemetry
         self._poll_soon = poll_soon
-        self._warnings = WarnOnce(log.logger)
         self.failures = FailureLog()
         self.on_outcome: Callable[[JobRecord, str], None] | None = None
         """Receives the stored record of every written outcome, and a timed-out handler's stack. It must not block."""
@@ -68,13 +65,9 @@ class OutcomeReporter:
 
     def _report_failure(self, job: RunningJob, stored: JobRecord, failed: Failed) -> None:
         try:
-            is_dead = stored.state is JobState.DEAD
+            is_dead = is_fatal(stored.dead_reason)
             with self._telemetry.failing(job, failed, is_dead=is_dead) as failure, timed_log_call():
                 self.failures.add(job.record, stored, *failure)
-            if failed.retryable:
-                config = job.queue.config
-                with timed_log_call():
-                    warn_of_ignored_attempts(self._warnings, job.task, stored, config)
         except Exception:  # a report must not stop the writer
             log.exception("job %s (%s): could not report its failure", job.job_id, job.kind)
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from typing import Any
 
-from telha_queue.worker.execution.outcome import Failed, Frame
+from telha_queue.tasks.outcome import Failed, Frame
 
 Scopes = tuple[Any, Any]
 """An isolation scope and a current scope."""

@@ -11,9 +11,10 @@ from sys import modules
 from traceback import FrameSummary
 from typing import Any
 
-from telha_queue.worker.execution.outcome import Failed, Outcome, free_locals
-from telha_queue.worker.job import Job
-from telha_queue.worker.monitoring import sentry, tracing
+from telha_queue.tasks import tracing
+from telha_queue.tasks.job import Job
+from telha_queue.tasks.outcome import Failed, Outcome, free_locals
+from telha_queue.worker.monitoring import sentry
 
 _FLUSH_SECS = 1.0
 

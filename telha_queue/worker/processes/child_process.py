@@ -7,10 +7,12 @@ dies with its descendants. It survives SIGNALS from a terminal or systemd, becau
 from __future__ import annotations
 
 import errno
+import logging
 import os
 import signal
 import socket
 import sys
+import tempfile
 import threading
 import time
 import traceback
@@ -22,26 +24,27 @@ from queue import SimpleQueue
 from typing import NamedTuple
 
 from telha_queue._internal.locks import renew_in_forks
-from telha_queue._internal.platform import HANGUP_SIGNAL, IS_LINUX
+from telha_queue._internal.platform import HANGUP_SIGNAL, IS_LINUX, IS_WINDOWS
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
+from telha_queue.tasks.forks import ForkBoundary, flush_output
+from telha_queue.tasks.job import Job
+from telha_queue.tasks.outcome import Failed, Outcome, failure_of, free_locals
+from telha_queue.tasks.retry_classification import ErrorRules, classify_exception
+from telha_queue.tasks.running import current_job
+from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.event_loop import LoopThread
-from telha_queue.worker.execution.forks import ForkBoundary, flush_output
 from telha_queue.worker.execution.inherited_locks import free_locks_in_forks
 from telha_queue.worker.execution.invoker import Invoker
-from telha_queue.worker.execution.outcome import Failed, Outcome, failure_of, free_locals
 from telha_queue.worker.execution.stacks import serve_stacks
 from telha_queue.worker.hooks import Hooks
-from telha_queue.worker.job import Job
-from telha_queue.worker.logs import current_job, line_buffer_stdout
+from telha_queue.worker.logs import line_buffer_stdout
 from telha_queue.worker.monitoring.telemetry import flush_telemetry, is_observed
 from telha_queue.worker.processes import pipe
 from telha_queue.worker.processes.descendants import kill_group_on_close, kill_with_descendants, track_descendants
-from telha_queue.worker.processes.log_forwarding import LogSetup
+from telha_queue.worker.processes.log_forwarding import Forwarder, LogLevels
 from telha_queue.worker.processes.signals import SIGNALS, fork_resets, restore_in_fork
-from telha_queue.worker.retry_classification import ErrorRules, classify_exception
-from telha_queue.worker.task import AnyTask
 
 _BURST_SECS, _BURST_BYTES = 0.005, 256 * 1024
 
@@ -80,7 +83,7 @@ class _ChildJob(Job):
     def _attempt_limit(self) -> int:
         return self._max_attempts
 
-    def checkpoint(self, continuation: bytes, *, durable: bool = False) -> None:
+    def checkpoint(self, continuation: bytes, *, durable: bool = True) -> None:
         self._require_task_process("checkpoint()")
         if (output := self._output) is not None:
             output.flush()
@@ -89,6 +92,10 @@ class _ChildJob(Job):
     def stats(self, detail: str) -> None:
         self._require_task_process("stats()")
         self._request(pipe.STATS, detail.encode())
+
+    def _require_stored(self) -> None:
+        if not self._is_closed and os.getpid() == self._channel.pid:  # otherwise the worker would not reply
+            self._request(pipe.REQUIRE_STORED, b"")
 
     def _require_task_process(self, call: str) -> None:
         """A fork would wait forever for the worker's reply, which the task's process reads."""
@@ -179,6 +186,8 @@ class _Channel:
         self.pid = os.getpid()
         self._connection = connection
         self._send_lock = renew_in_forks(threading.Lock())
+        # Only Linux can lock a socket, and Windows has no forks.
+        self._fork_lock = connection if IS_LINUX or IS_WINDOWS else tempfile.TemporaryFile()  # noqa: SIM115
         self.calls: SimpleQueue[list[_ChildJob]] = SimpleQueue()
         """The jobs for each call of a handler. An empty list asks the process to exit."""
         self._contexts: dict[int, bytes] = {}
@@ -195,12 +204,12 @@ class _Channel:
                 self._lock_pipe(False)
 
     def _lock_pipe(self, is_locked: bool) -> None:
-        """Exclude the handler's forks, which send their log records here too. Only Linux can lock a socket."""
-        if IS_LINUX:
+        """Exclude the handler's forks, which send their log records here too."""
+        if sys.platform != "win32":
             import fcntl  # Windows lacks it
 
             with suppress(OSError):  # a sandbox may lack the call
-                fcntl.lockf(self._connection.fileno(), fcntl.LOCK_EX if is_locked else fcntl.LOCK_UN)
+                fcntl.lockf(self._fork_lock.fileno(), fcntl.LOCK_EX if is_locked else fcntl.LOCK_UN)
 
     def end_call(self) -> None:
         """Forget the current jobs. Must precede their outcomes, after which the next jobs may arrive."""
@@ -244,7 +253,7 @@ def serve(
     connection: Connection,
     dumps: Connection,
     settings: ChildSettings,
-    logs: LogSetup,
+    levels: LogLevels,
     notice: socket.socket | None,
     lock: object = None,
 ) -> None:
@@ -262,7 +271,8 @@ def serve(
     try:
         channel = _Channel(connection, track_descendants())
         channel.send(pipe.encode_message(pipe.HELLO, pipe.NO_JOB, b"%d" % channel.group))
-        logs.start(channel.send_log)
+        logs = Forwarder(levels, channel.send_log)
+        logs.install()  # `multiprocessing` has already imported the main module
         _Runner(channel, settings, logs).run()
     except BaseException:  # noqa: BLE001  # exit immediately: leftover handler threads would keep the pipe open
         _die()
@@ -272,9 +282,9 @@ def serve(
 class _Runner:
     """Calls handlers in the child's main thread."""
 
-    def __init__(self, channel: _Channel, settings: ChildSettings, logs: LogSetup) -> None:
+    def __init__(self, channel: _Channel, settings: ChildSettings, logs: Forwarder) -> None:
         self._logs = logs
-        self._started_kinds: set[str] = set()
+        self._is_open = False
         self._channel = channel
         self._settings = settings
         self._invoker = Invoker(settings.hooks, settings.rules, None, LoopThread())
@@ -291,13 +301,13 @@ class _Runner:
             call = self._channel.calls.get()
         self._invoker.lifespan.close()
         flush_telemetry()
-        self._logs.close()
         flush_output()
 
     def _serve(self, jobs: list[_ChildJob], boundary: ForkBoundary) -> None:
         with boundary:
             outcomes = self._call(jobs)
-        self._logs.flush()
+        if logging.root.handlers != [self._logs]:  # the task has configured logging, as an Alembic migration does
+            self._logs.install()
         flush_output()
         self._channel.end_call()
         self._report(jobs, outcomes)
@@ -316,17 +326,18 @@ class _Runner:
         kind, rules = jobs[0].kind, self._settings.rules
         try:
             if kind not in self._tasks:
-                self._tasks[kind] = pipe.import_task(*self._settings.task_paths[kind])
+                with self._logs.importing():
+                    self._tasks[kind] = pipe.import_task(*self._settings.task_paths[kind])
             task = self._tasks[kind]
         except BaseException as error:  # noqa: BLE001  # importing the task's module can raise anything
             return [classify_exception(error, rules)] * len(jobs)
         try:
-            self._invoker.lifespan.open()
+            self._invoker.open()
         except ConfigError as error:  # the jobs are not at fault, so the rules do not apply
             return [failure_of(error).prefixed("the process could not start: ")] * len(jobs)
-        if kind not in self._started_kinds:  # its import, or a resource, may have set up logging
-            self._started_kinds.add(kind)
-            self._logs.apply(self._channel.send_log)
+        if not self._is_open:
+            self._is_open = True
+            self._logs.install()  # a resource may have set up logging
         if is_observed() or jobs[0]._context:
             self._telemetry.capture_base()  # importing the task may have added to it
             for job in jobs:

@@ -11,7 +11,7 @@ from importlib.machinery import PathFinder
 
 from telha_queue._internal.green import reject_green_threads
 from telha_queue.errors import ConfigError
-from telha_queue.worker.task import AnyTask
+from telha_queue.tasks.task import AnyTask
 
 _IMPORTED_SIMPLE_QUEUE = queue.SimpleQueue
 """The class that the worker's modules have bound. Monkey-patching after their import does not reach it."""

@@ -17,7 +17,7 @@ from collections.abc import Callable
 from contextlib import suppress
 
 from telha_queue._internal.green import has_gevent_threads, unpatched
-from telha_queue.worker.execution.forks import flush_output
+from telha_queue.tasks.forks import flush_output
 from telha_queue.worker.lifecycle.run_loop import EXIT_NOT_DRAINED
 from telha_queue.worker.monitoring.log_stalls import would_block
 from telha_queue.worker.processes.forced_exit import save_files

@@ -19,7 +19,7 @@ from multiprocessing.util import Finalize
 from typing import Any, NamedTuple
 
 from telha_queue._internal.green import green_library
-from telha_queue.worker.execution.forks import flush_output
+from telha_queue.tasks.forks import flush_output
 
 log = logging.getLogger("telha_queue.worker")
 

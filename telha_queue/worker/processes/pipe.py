@@ -16,8 +16,8 @@ from telha_queue import errors
 from telha_queue.errors import ConfigError, JobError, StorageError
 from telha_queue.job import JobRecord
 from telha_queue.scope import Scope
-from telha_queue.worker.execution.outcome import Done, Failed, Frame, Outcome, Raised, Requeued
-from telha_queue.worker.task import AnyTask, TaskWrapper, unwrap_task
+from telha_queue.tasks.outcome import Done, Failed, Frame, Outcome, Raised, Requeued
+from telha_queue.tasks.task import AnyTask, TaskWrapper, unwrap_task
 
 # Worker to child. A batch is sent as BATCHED_JOB messages and a final JOB. CLOSE ends the lifespan and the process.
 JOB, BATCHED_JOB, REPLY, LOST, CLOSE = b"j", b"b", b"r", b"l", b"x"
@@ -25,6 +25,8 @@ JOB, BATCHED_JOB, REPLY, LOST, CLOSE = b"j", b"b", b"r", b"l", b"x"
 HELLO, CHECKPOINT, STATS, PROGRESS, COST, LOG = b"h", b"c", b"s", b"p", b"t", b"o"
 # EMIT has one item per line, and gets no reply.
 OPEN_OUTPUT, EMIT, EMIT_CHECKED, CLOSE_OUTPUT = b"u", b"m", b"n", b"v"
+# Gets an error as its reply if the job has been deleted.
+REQUIRE_STORED = b"q"
 DONE, FAILED, REQUEUED = b"d", b"f", b"g"
 # Both directions: the telemetry context of a job, before the job and before its failure.
 CONTEXT = b"e"

@@ -30,26 +30,25 @@ from weakref import WeakSet, ref
 from telha_queue._internal.platform import IS_LINUX, IS_WINDOWS
 from telha_queue._internal.process import describe_exit, pidfd_open, reserve_standard_descriptors
 from telha_queue.errors import ConfigError, JobError
-from telha_queue.worker.emitting import detach_output
-from telha_queue.worker.execution.outcome import Failed, Outcome, Requeued, failure_of, format_error
+from telha_queue.tasks.emitting import detach_output
+from telha_queue.tasks.job import Lost
+from telha_queue.tasks.outcome import Failed, Outcome, Requeued, failure_of, format_error
+from telha_queue.tasks.output_writer import OutputWriter
+from telha_queue.tasks.retry_classification import ErrorRules, classify_exception
+from telha_queue.tasks.running import current_job
+from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stacks import process_stack
 from telha_queue.worker.hooks import CLOSE_TIMEOUT_SECS, NO_HOOKS, Hooks
-from telha_queue.worker.job import Lost
 from telha_queue.worker.leasing.lock_file import LockFile
-from telha_queue.worker.logs import current_job
 from telha_queue.worker.monitoring.telemetry import is_observed
-from telha_queue.worker.output_writer import OutputWriter
 from telha_queue.worker.processes import pipe
 from telha_queue.worker.processes.child_process import ChildSettings, serve
 from telha_queue.worker.processes.descendants import kill_with_descendants, process_exists
 from telha_queue.worker.processes.environment import protect_standard_modules, require_importable
-from telha_queue.worker.processes.log_forwarding import LogSetup, deliver
-from telha_queue.worker.processes.log_handlers import has_handlers_to_close
+from telha_queue.worker.processes.log_forwarding import LogLevels, deliver
 from telha_queue.worker.processes.signals import SIGNALS
 from telha_queue.worker.processes.stop_notice import StopNotice
-from telha_queue.worker.retry_classification import ErrorRules, classify_exception
-from telha_queue.worker.task import AnyTask
 
 if sys.platform == "win32":
     from telha_queue._internal.windows import JobObject
@@ -152,7 +151,7 @@ class ProcessPool:
             children, idle = list(self._all), list(self._idle)
             self._all.clear()
             self._idle.clear()
-        closing = idle if self._settings.hooks.lifespan or is_observed() or has_handlers_to_close() else []
+        closing = idle if self._settings.hooks.lifespan or is_observed() else []
         for child in children:
             if child in closing:
                 child.request_exit()
@@ -160,8 +159,8 @@ class ProcessPool:
                 child.kill()
         self.stop_notice.release_soon()
         deadline = time.monotonic() + CLOSE_TIMEOUT_SECS
-        for child in closing:
-            child.wait_for_exit(deadline)
+        for child in idle:
+            child.wait_for_exit(deadline)  # even a killed one, whose threads may have logged since its last job
             child.kill()
         for child in idle:
             child.close()
@@ -237,7 +236,7 @@ class _Child:
         self._dumps, dump_end = context.Pipe(duplex=IS_WINDOWS)
         self._process = context.Process(
             target=serve,
-            args=(child_end, dump_end, settings, LogSetup.capture(), notice, lock_file and lock_file.share()),
+            args=(child_end, dump_end, settings, LogLevels.capture(), notice, lock_file and lock_file.share()),
             daemon=False,  # daemonic processes cannot have children
             name="telha-task",
         )
@@ -435,6 +434,8 @@ class _Child:
                 job.checkpoint(continuation, durable=durable)
             elif tag == pipe.STATS:
                 job.stats(content.decode())
+            elif tag == pipe.REQUIRE_STORED:
+                job._require_stored()
             elif tag == pipe.EMIT_CHECKED:
                 _writer_of(job).add(content)
             elif tag == pipe.OPEN_OUTPUT:

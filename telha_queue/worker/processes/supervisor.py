@@ -23,6 +23,7 @@ from telha_queue._internal.platform import IS_LINUX
 from telha_queue._internal.process import describe_exit
 from telha_queue.errors import ConfigError
 from telha_queue.worker.leasing.lock_file import record_cause
+from telha_queue.worker.lifecycle.run_loop import EXIT_DRAINED, EXIT_NOT_DRAINED, EXIT_REJECTED, EXIT_UNHEALTHY
 from telha_queue.worker.logs import PROCESS_VARIABLE
 from telha_queue.worker.monitoring.group_status import GroupStatus
 from telha_queue.worker.monitoring.health import HealthServer
@@ -30,7 +31,6 @@ from telha_queue.worker.monitoring.status import StatusLine
 from telha_queue.worker.processes.cpus import usable_cpus
 from telha_queue.worker.processes.signals import ShutdownSignals
 from telha_queue.worker.processes.supervisor_link import LINK_VARIABLE, LOAD, START, START_REPORTING, WAIT_VARIABLE
-from telha_queue.worker.worker import EXIT_DRAINED, EXIT_NOT_DRAINED, EXIT_REJECTED, EXIT_UNHEALTHY
 
 log = logging.getLogger("telha_queue.worker")
 
