@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord, JobState
 from telha_queue.model.workflow_rows import MAX_NAME_BYTES, Rows, step_fields
-from telha_queue.worker import Job
+from telha_queue.tasks.job import Job
 from telha_queue.workflows.steps import Step
 
 MIN_RUNNING_SECS = 2
@@ -34,7 +34,7 @@ class Activity(NamedTuple):
     """What the worker of a workflow's current or last lease has recorded."""
 
     running: tuple[RunningStep, ...] = ()
-    """The oldest of the steps that have run for `MIN_RUNNING_SECS`."""
+    """The oldest of the steps that have run for `MIN_RUNNING_SECS`, or had when the job was cancelled."""
     running_count: int = 0
     """How many steps have run for that long."""
     retry_step: int | None = None
@@ -63,7 +63,7 @@ def _encode(job: Job, **fields: object) -> bytes:
 
 def read_activity(rows: Rows, job: JobRecord) -> Activity:
     """Read at most one row. Any program can write it, so a malformed one counts as missing."""
-    if job.state is JobState.LEASED:
+    if job.state is JobState.LEASED or job.dead_reason == "cancelled":
         fields = _read(rows, rows.running_steps, job)
         listed, count = fields.get("steps"), fields.get("count")
         if isinstance(listed, list) and all(map(_is_running_step, listed)) and _is_count(count):

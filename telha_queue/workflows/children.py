@@ -13,12 +13,13 @@ from telha_queue._internal.skip_locked import LOCKED_RETRY_SECS, skipping_locked
 from telha_queue.errors import InvalidTransition, JobFailed, JobNotFound
 from telha_queue.facade.batching import batches
 from telha_queue.facade.repeated_keys import ComparableSpec
+from telha_queue.gathers import GatherReader
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec
-from telha_queue.membership import PARENT_ENDED, cancelled_for
-from telha_queue.model.workflow_rows import Place, child_keys, place_of
+from telha_queue.membership import PARENT_ENDED
+from telha_queue.model.workflow_rows import Place, place_of
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.worker import Permanent
+from telha_queue.tasks.retry_classification import Permanent
 from telha_queue.workflows.steps import Step
 
 if TYPE_CHECKING:
@@ -26,9 +27,6 @@ if TYPE_CHECKING:
 
 R = TypeVar("R")
 R_co = TypeVar("R_co", covariant=True)
-
-_PAGE_CHILDREN = 250
-"""Per read, during which a directory's owner serves no other call."""
 
 
 class ChildFailed(JobFailed, Permanent):
@@ -45,6 +43,8 @@ class TaskSpec(ComparableSpec, Generic[R_co]):
     decode_result: Callable[[bytes], R_co]
     scope: Scope | None
     """The scope that the task's options name, if any."""
+    has_priority = False
+    """Whether the task or its options set the priority, so that a child keeps even the default value."""
 
     @staticmethod
     def of(spec: JobSpec, decode_result: Callable[[bytes], R], scope: Scope | None = None) -> TaskSpec[R]:
@@ -72,18 +72,21 @@ def child_key(parent: UUID, step: Step, position: int) -> str:
 
 def child_of(queue: Source, parent: JobRecord, step: Step, position: int) -> JobRecord | None:
     """Return a gather's child by its position, from 0, or None if it has been purged or is not yet enqueued."""
-    return queue.get_by_idempotency_key(parent.scope, child_key(parent.job_id, step, position))
+    return next(children_at(queue, parent.scope, parent.job_id, step, [position]))
 
 
 def children_at(
     queue: Source, scope: Scope, parent: UUID, step: Step, positions: Sequence[int]
 ) -> Iterator[JobRecord | None]:
-    """Yield what `child_of` returns for each position, reading a page at a time."""
-    for start in range(0, len(positions), _PAGE_CHILDREN):
-        keys = child_keys(parent, step.number, step.generation, positions[start : start + _PAGE_CHILDREN])
-        found = {job.idempotency_key: job for job in queue.get_by_idempotency_keys(scope, keys)}
-        for key in keys:
-            yield found.pop(key, None)  # a record keeps its large payload once that has been loaded
+    """Yield what `child_of` returns for each of some ascending positions, reading a page at a time."""
+    return GatherReader.of_queue(queue).children(scope, parent, step, positions)
+
+
+def own_children_at(
+    queue: Source, scope: Scope, parent: UUID, step: Step, positions: Sequence[int]
+) -> Iterator[JobRecord | None]:
+    """Like `children_at`, without the jobs that the gather only shares."""
+    return children_at(queue, scope, parent, step._replace(shares=False), positions)
 
 
 def parent_id(job: JobRecord) -> UUID | None:
@@ -93,11 +96,11 @@ def parent_id(job: JobRecord) -> UUID | None:
 
 
 def cancel_children(queue: Queue, scope: Scope, parent: UUID, step: Step, reason: str = PARENT_ENDED) -> None:
-    """Cancel a gather's unfinished children, and end its timer."""
+    """Cancel a gather's unfinished children, except shared ones, and end its timer."""
 
     def cancel(positions: Sequence[int]) -> bool:
         """Returns False if a child was skipped, because it is locked or has changed state since it was read."""
-        children = children_at(queue, scope, parent, step, positions)
+        children = own_children_at(queue, scope, parent, step, positions)
         unfinished = [child for child in children if child is not None and child.state not in FINISHED_STATES]
         if not unfinished:
             return True
@@ -119,8 +122,3 @@ def end_timer(queue: Queue, scope: Scope, parent: UUID, step: Step) -> None:
     if step.until and step.generation and (timer := queue.get_by_idempotency_key(scope, timer_key(parent, step))):
         with suppress(InvalidTransition, JobNotFound):
             queue.reschedule(scope, timer.job_id, delay_secs=0)
-
-
-def was_cancelled(child: JobRecord, reason: str = PARENT_ENDED) -> bool:
-    """Whether `cancel_children` ended this child for this reason."""
-    return cancelled_for(child, reason)

@@ -21,8 +21,8 @@ from telha_queue.facade.batching import batches
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
 from telha_queue.model.workflow_rows import Rows
 from telha_queue.queue import MAX_LIST
-from telha_queue.worker import Job
-from telha_queue.workflows.children import cancel_children, children_at, parent_id
+from telha_queue.tasks.job import Job
+from telha_queue.workflows.children import cancel_children, own_children_at, parent_id
 from telha_queue.workflows.control_calls import find_job, make_due
 from telha_queue.workflows.steps import decode_step
 
@@ -108,7 +108,7 @@ def _children(caller: Job, workflow: JobRecord) -> Iterator[JobRecord | None]:
         if step.ended_at is None and step.error is None and step.enqueued:
             cancel_children(caller.queue, workflow.scope, workflow.job_id, step)
         if step.ended_at is None or step.ended_at + _ttl_us(caller) > caller.queue.now_us():
-            yield from children_at(caller.queue, workflow.scope, workflow.job_id, step, range(step.enqueued))
+            yield from own_children_at(caller.queue, workflow.scope, workflow.job_id, step, range(step.enqueued))
     yield from (find_job(caller, job_id) for job_id in _listed_ids(rows))  # last, since they are listed first
 
 

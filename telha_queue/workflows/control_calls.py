@@ -7,7 +7,7 @@ from uuid import UUID
 
 from telha_queue.errors import InvalidTransition, JobNotFound
 from telha_queue.job import JobRecord
-from telha_queue.worker import Job
+from telha_queue.tasks.job import Job
 
 
 def find_job(caller: Job, job_id: UUID) -> JobRecord | None:

@@ -8,8 +8,8 @@ from copy import deepcopy
 from types import FunctionType, MethodType
 from typing import Any
 
-from telha_queue.worker.codecs import JSON
-from telha_queue.worker.typed import format_of
+from telha_queue.tasks.codecs import JSON
+from telha_queue.tasks.codecs.typed import format_of
 
 
 def mock_of(function: object) -> Any:

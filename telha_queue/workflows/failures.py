@@ -16,7 +16,7 @@ from dataclasses import is_dataclass
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from enum import Enum
-from functools import lru_cache, reduce
+from functools import lru_cache
 from importlib import import_module
 from importlib.util import find_spec
 from itertools import accumulate
@@ -27,8 +27,9 @@ from uuid import UUID
 
 from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.errors import short_repr
-from telha_queue.worker.execution.outcome import error_message
-from telha_queue.worker.typed import format_of
+from telha_queue.tasks.codecs.typed import format_of
+from telha_queue.tasks.outcome import error_message
+from telha_queue.tasks.stored_names import current_module, stored_module
 from telha_queue.workflows.values import fields_of
 
 MAX_ERROR_BYTES = 64 * 1024
@@ -56,7 +57,7 @@ def describe_error(error: BaseException, room_bytes: int = MAX_ERROR_BYTES, dept
     room_bytes //= len(members) + 1
     description: dict[str, Any] = {
         "classes": [*map(_path_of, classes)],
-        "required": next((_path_of(each) for each in classes if _find(_path_of(each)) is each), None),
+        "required": next((_path_of(each) for each in classes if _is_required(each)), None),
         "message": error_message(error)[: max(room_bytes // 8, _MIN_CHARACTERS)],
         "members": [describe_error(member, room_bytes, depth + 2) for member in members],
         **{part: {} for part in ("attributes", "ids", "values")},
@@ -254,14 +255,21 @@ def _validation_error(cls: Any, title: str, details: list[dict[str, Any]]) -> Ex
 
 
 def _path_of(cls: type) -> str:
-    return f"{cls.__module__}:{cls.__qualname__}"
+    return f"{stored_module(cls)}:{cls.__qualname__}"
+
+
+def _is_required(cls: type) -> bool:
+    """Whether a reader must find this class. One of the library's may be unknown to the previous release."""
+    return not cls.__module__.startswith("telha_queue.") and _find(_path_of(cls)) is cls
 
 
 def _find(path: str) -> Any:
     """Return a class of a loaded module, or None."""
     module, _, name = path.partition(":")
     with suppress(KeyError, TypeError):
-        found: object = reduce(lambda owner, part: vars(owner)[part], name.split("."), sys.modules[module])
+        found: object = sys.modules[current_module(module)]
+        for part in name.split("."):
+            found = vars(found)[part]
         return found if isinstance(found, type) else None
     return None
 
@@ -271,7 +279,7 @@ def _load(path: str) -> Any:
 
     An `except` clause would resolve one only after the copy of the error has been raised.
     """
-    module = path.partition(":")[0]
+    module = current_module(path.partition(":")[0])
     package, tried = module.partition(".")[0], set[str]()
     while module not in sys.modules:
         declared = {name for name in set(getattr(sys, "lazy_modules", ())) if name.partition(".")[0] == package}

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from datetime import timedelta
 from typing import Any
+from uuid import UUID
 
 from telha_queue.job import JobRecord, JobSpec, JobState, Unique
 from telha_queue.membership import RACE_LOST
@@ -32,10 +33,11 @@ class _First(Gather):
 
     def _undecided(self) -> Iterable[tuple[int, JobRecord | None]]:
         children = [] if self._results else [*super()._undecided()]
-        if not self._completed(children):
+        if not (completed := self._completed(children)):
             return children
         self._cancel(RACE_LOST)
-        return [min(self._completed(super()._undecided()))[1:]]  # another may have completed between two reads
+        # Another may have completed between two reads.
+        return [min(self._completed(self._read([position for position, _ in children])) or completed)[1:]]
 
     def _completed(self, children: Iterable[tuple[int, JobRecord | None]]) -> list[tuple[int, int, JobRecord]]:
         return [
@@ -49,9 +51,13 @@ class _First(Gather):
 
     def _wake_jobs(self) -> list[JobSpec]:
         return [
-            wake_after(self._parent, [each])._replace(unique=Unique.one_waiting(f"end of child {each}"))
+            wake_after(self._parent, [each])._replace(unique=Unique.one_waiting(self._wake_key(each)))
             for each in self._unfinished
         ]
+
+    def _wake_key(self, child: UUID) -> str:
+        """Several workflows may wait for a shared child."""
+        return f"end of child {child} for {self._parent.job_id}" if self.step.shares else f"end of child {child}"
 
     def _expected(self) -> Iterable[int]:
         return [self._indexes[position] for position in self._results]

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from contextlib import nullcontext
 from typing import TYPE_CHECKING, cast
 
-from telha_queue.worker import Released
+from telha_queue.tasks.retry_classification import Released
 from telha_queue.workflows.control import RECHECK_SECS, oldest_signal, wake_after
 from telha_queue.workflows.replay import Replay
 from telha_queue.workflows.steps import Step

@@ -9,7 +9,6 @@ from uuid import UUID
 from telha_queue.errors import IdempotencyConflict, JobNotFound, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import JobRecord, JobSpec
 from telha_queue.scope import Scope
-from telha_queue.workflows.inputs import SAMPLED
 from telha_queue.workflows.signal_keys import recipient
 from telha_queue.workflows.steps import Step
 
@@ -17,19 +16,9 @@ if TYPE_CHECKING:
     from telha_queue.render.source import Source
 
 
-def answers_differently(declared: tuple[str, ...], name: str) -> bool:
-    """Whether release 0.2.0, which answers from the name of the following step alone, would answer otherwise."""
-    return bool(declared) and any((entry[0] == "+") != (entry[1:] == name) for entry in declared)
-
-
 def used_built_in_sets(following: Step) -> bool:
     """Whether any sets before a stored step had their built-in order, because release 0.2.0 stored it."""
     return not following.excludes_0_2
-
-
-def may_be_same_input(stored: str, given: str) -> bool:
-    """Whether two digests may differ only because release 0.3.0 digested a large argument whole."""
-    return given.startswith(SAMPLED) and not stored.startswith(SAMPLED)
 
 
 def first_to_discard(requested: int, *, has_restarted: bool) -> int:

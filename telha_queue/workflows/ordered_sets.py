@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from functools import cache
 from importlib import import_module
@@ -71,6 +71,32 @@ class OrderedSet(_Ordered, set[Any]):
 
 class OrderedFrozenSet(_Ordered, frozenset[Any]):
     """A `frozenset` in a workflow."""
+
+
+class InsertionOrderedSet(set[Any]):
+    """A set of objects that cannot be sorted, such as futures. Their order does not depend on the other members."""
+
+    def __init__(self, members: Iterable[Any] = ()) -> None:
+        self._order = dict.fromkeys(members)
+        """It may have removed members, and lack those that a method other than `add` has added."""
+        super().__init__(self._order)
+
+    def __iter__(self) -> Iterator[Any]:
+        self._order = dict.fromkeys([*filter(self.__contains__, self._order), *super().__iter__()])
+        return iter([*self._order])
+
+    def add(self, member: Any) -> None:
+        """Add a member after the others."""
+        self._order[member] = None
+        super().add(member)
+
+    def pop(self) -> Any:
+        """Remove the last member."""
+        while self._order:
+            if (member := self._order.popitem()[0]) in self:
+                self.remove(member)
+                return member
+        return super().pop()
 
 
 @cache

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from telha_queue.errors import JobFailed
 from telha_queue.job import JobRecord
-from telha_queue.worker import Permanent
+from telha_queue.tasks.retry_classification import Permanent
 
 
 class ReplayDiffers(Permanent):

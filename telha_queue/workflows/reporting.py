@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Protocol
 
-from telha_queue.worker import Job
-from telha_queue.worker.output_writer import OutputWriter
+from telha_queue.tasks.job import Job
+from telha_queue.tasks.output_writer import OutputWriter
 
 
 class Progress:

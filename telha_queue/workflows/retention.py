@@ -11,7 +11,7 @@ from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import JobError, JobNotFound
 from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.model.workflow_rows import Rows
-from telha_queue.worker import Job
+from telha_queue.tasks.job import Job
 from telha_queue.workflows.signal_keys import encode_receipt, key_of, recipient
 
 KEPT_JOBS = 100

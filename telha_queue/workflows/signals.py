@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import is_dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 from uuid import UUID
 
 from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES
@@ -23,16 +23,18 @@ from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobState
 from telha_queue.model.workflow_rows import MAX_NAME_BYTES, Rows
 from telha_queue.scope import Scope
-from telha_queue.worker import JSON
-from telha_queue.worker.codecs.numpy_values import from_numpy
-from telha_queue.worker.typed import explain, format_of
+from telha_queue.tasks.codecs import JSON
+from telha_queue.tasks.codecs.numpy_values import from_numpy
+from telha_queue.tasks.codecs.typed import explain, format_of
 from telha_queue.workflows.control import deliver
 from telha_queue.workflows.older_releases import sent_by_0_2
 from telha_queue.workflows.ordered_sets import sort_key
 from telha_queue.workflows.signal_keys import has_imported_receipt, has_receipt, signal_key
+from telha_queue.workflows.signal_values import encode_signal
 from telha_queue.workflows.values import fields_of
 
 if TYPE_CHECKING:
+    from telha_queue.queue import Queue
     from telha_queue.render.source import Source
 
 
@@ -46,6 +48,9 @@ def send_signal(
     caller may read the workflow, raises JobNotFound, or InvalidTransition if it has completed; otherwise the returned
     job dies with that error.
 
+    Raises InvalidArgument for a value that a wait could not take: one that is nested more than 199 deep, is not valid
+    Unicode, or leaves less than about 500 bytes of `max_payload_bytes` for the step's own fields.
+
     The job may be purged ten minutes after it completes. A repeated send then returns a new job that delivers nothing.
     The key applies until the workflow is purged or `idempotency_secs` have passed.
 
@@ -57,10 +62,11 @@ def send_signal(
     if value is None:
         raise InvalidArgument(f"the value of signal {name!r} is None, which means a timeout; send another value")
     try:
-        spec = deliver.spec(str(job_id), name, as_json_data(value))
+        spec = deliver.spec(str(job_id), name, data := as_json_data(value))
     except (ValueError, TypeError, RecursionError) as error:
         reason = explain(error) if isinstance(error, ValueError) else str(error)
         raise InvalidType(f"the value of signal {name!r} cannot be stored: {reason}") from None
+    encode_signal(name, data, cast("Queue", queue).config)  # a server's session has it too
     key = None
     if idempotency_key is not None:
         key = signal_key(job_id, check.name("idempotency_key", idempotency_key, MAX_IDEMPOTENCY_KEY_BYTES))

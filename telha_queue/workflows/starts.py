@@ -16,9 +16,11 @@ from telha_queue.errors import BacklogFull, IdempotencyConflict, JobNotFound, Un
 from telha_queue.facade import arguments as check
 from telha_queue.job import MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, Unique
 from telha_queue.scope import Scope
+from telha_queue.workflows.child_specs import admitted
 from telha_queue.workflows.children import TaskSpec, child_key, new_generation, parent_id, scope_of
 from telha_queue.workflows.control import barrier
 from telha_queue.workflows.inputs import spec_digest, value_digest
+from telha_queue.workflows.layouts import spec_call
 from telha_queue.workflows.replay import POLL_SECS, InvalidStep, Replay
 from telha_queue.workflows.steps import Step, last_retry
 
@@ -43,7 +45,7 @@ def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
             spec = JobSpec._make(spec)
         if step_type == "defer":
             spec = _deferred(workflow, name, scope, spec)
-    step = replay.begin(step_type, name, spec_digest(spec).hex())._replace(excludes_0_2=True)
+    step = replay.begin(step_type, name, spec_digest(spec).hex(), spec_call([spec]))._replace(excludes_0_2=True)
     replay.raise_stored(step)
     with replay.halting():
         if step_type == "defer":
@@ -100,6 +102,9 @@ def _enqueue(replay: Replay, step: Step, scope: Scope, spec: JobSpec) -> JobReco
         return tx.jobs[-1]
 
     spec = spec._replace(idempotency_key=key)
+    is_in_tree = replay.job.record.has_dependents or parent_id(replay.job.record) is not None
+    if is_in_tree and replay.job.record.lease_generation > step.lease > 0:
+        spec = admitted(spec)  # it has waited once, and the backlog may consist of its own tree
     if step.type == "defer" and len(dependencies := [*(spec.depends_on or ())]) < MAX_DEPENDENCIES:
         waits_for_handlers = barrier(replay.job.record)
         with suppress(BacklogFull):  # a `waiting` limit may never have room for both
@@ -124,7 +129,7 @@ def _deferred(workflow: JobRecord, name: str, scope: Scope, spec: JobSpec) -> Jo
 def _reject_retry(workflow: JobRecord, step: Step) -> None:
     """A workflow must not go on once its clean-up may have run."""
     if last_retry(workflow) > step.retry_event:
-        child = f" on child {workflow.job_id}, then retry its parent if that is dead" if parent_id(workflow) else ""
+        child = f" on child {workflow.job_id}" if parent_id(workflow) else ""
         raise InvalidStep(
             f"the job of defer {step.name!r} may have run when the workflow ended; "
             f"to defer another, retry from step {step.number} or earlier{child}{_original_error(workflow)}"

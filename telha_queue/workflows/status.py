@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import CorruptRecord, InvalidArgument
 from telha_queue.facade.unfinished import is_lingering
+from telha_queue.gathers import StoredGather
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
 from telha_queue.model.workflow_rows import MAX_NAME_BYTES, Rows
 from telha_queue.render import agents
@@ -23,6 +24,7 @@ from telha_queue.render.workflows import (
     PAGE_CHILDREN,
     PAGE_STEPS,
     Child,
+    ChildCounts,
     Children,
     RetryAdvice,
     RunningStep,
@@ -35,6 +37,7 @@ from telha_queue.render.workflows import (
     wait_phrase,
 )
 from telha_queue.workflows.activity import read_activity
+from telha_queue.workflows.child_counts import combine, read_tally
 from telha_queue.workflows.children import children_at
 from telha_queue.workflows.control import is_released
 from telha_queue.workflows.history import last_stored_number
@@ -96,14 +99,13 @@ class _Reader:
     def status(self, first_step: int | None, limit: int) -> WorkflowStatus:
         # The open step is read first. If it ends meanwhile, it is found again among the stored ones.
         open_row, last_stored = self._rows.get(self._rows.open_step), last_stored_number(self._rows)
-        step = open_step = children = None
-        collected = 0
+        step = open_step = children = counts = None
         if open_row is not None:
             step = _decode(open_row)
             if step is None or step.number > last_stored or self._is_overtaken(step):
                 open_step = self._describe(last_stored + 1 if step is None else step.number, step)
                 if step is not None and step.type in ("gather", "first"):
-                    children, collected = self.children(step, 0, PAGE_CHILDREN), step.completed
+                    children, counts = self._open_gather(step, StoredGather.of(open_row))
         last_step = last_stored if open_step is None else max(open_step.number, last_stored)
         first = min(max(last_step - limit + 1 if first_step is None else first_step, 1), MAX_STEP)
         steps = [step for step in islice(self._stored(first, limit), limit) if step.number <= last_stored]
@@ -117,8 +119,13 @@ class _Reader:
         running, running_count = self._running() if self._job.state is JobState.LEASED else ((), 0)
         if running:
             activity = running_phrase(running[0], running_count)
+        elif is_delayed and (deferred := self._awaited_clean_up()):
+            is_suspended = True
+            activity = f"waits for its deferred job {deferred.job_id} ({deferred.kind}) to run or be cancelled"
+        elif self._job.dead_reason == "cancelled" and not is_waiting and (hung := self._running()[0]):
+            activity = f'was running the step "{hung[0].name}"'
         elif open_step is not None and (is_suspended or lingers):
-            activity = wait_phrase(open_step, self._now_us, _gather_phrase(children, collected) if children else "")
+            activity = wait_phrase(open_step, self._now_us, _gather_phrase(open_step, counts) if counts else "")
         else:
             activity = self._progress(open_step, last_stored)
         signals = [*islice(self._signals(), _LISTED_SIGNALS + 1)]
@@ -131,13 +138,34 @@ class _Reader:
             retry=self._retry_advice() if self._job.state is JobState.DEAD else None,
             running=running,
             running_count=running_count,
+            counts=counts,
         )
+
+    def _open_gather(self, step: Step, gather: StoredGather | None) -> tuple[Children, ChildCounts | None]:
+        """Return the first page of children, to which the dead ones that are known from later pages are added."""
+        children = self.children(step, 0, PAGE_CHILDREN)
+        if gather is None:
+            return children, None
+        tally = read_tally(self._queue, self._job, gather)
+        later = sorted({each for each in tally.dead if children.positions.stop <= each < step.enqueued})
+        jobs = children_at(self._queue, self._job.scope, self._job.job_id, step, later)
+        rows = [*children.rows, *(child for child in map(Child, later, jobs) if child.state == "dead")]
+        rows.sort(key=lambda child: CHILD_STATES.index(child.state))
+        return children._replace(rows=rows), combine([tally], step.children, self._now_us)
 
     def _running(self) -> tuple[tuple[RunningStep, ...], int]:
         """Return the oldest running steps, and the number of all."""
         activity = read_activity(self._rows, self._job)
         steps = (RunningStep(_text(name), at, max(self._now_us - at, 0)) for name, at in activity.running)
         return tuple(steps), activity.running_count
+
+    def _awaited_clean_up(self) -> JobRecord | None:
+        """Return the job that was deferred before a retry, if the workflow has suspended itself until that ends."""
+        for _, key in islice(self._rows.scan(self._rows.deferred, page_rows=1), 1):
+            job: JobRecord | None = self._queue.get_by_idempotency_key(self._job.scope, key.decode(errors="replace"))
+            if job is not None and job.state not in FINISHED_STATES and self._job.job_id not in job.waits_for:
+                return job
+        return None
 
     def _has_restarted(self, steps: list[StepStatus]) -> bool:
         first = steps[0] if steps[0].number == 1 else _decode(self._rows.get(self._rows.step(1)))
@@ -254,13 +282,10 @@ class _Reader:
         return "" if last is None else f"{verb} past {last.title}"
 
 
-def _gather_phrase(children: Children, collected: int) -> str:
-    """Of the children that were not read, it is known only that the workflow has collected this many results."""
-    total, counts = children.step.children, children.counts
-    ended = max(len(children.rows) - counts["pending"] - counts["leased"], collected)
-    bound = "" if children.next is None else "at most "
-    dead = f"; {'at least ' if bound else ''}{counts['dead']} dead" if counts["dead"] else ""
-    awaited = "the first" if children.step.type == "first" else f"{bound}{max(total - ended, 0):,}"
+def _gather_phrase(step: StepStatus, counts: ChildCounts) -> str:
+    by_state, total = counts.by_state, counts.total
+    dead = f"; {by_state[JobState.DEAD]:,} dead" if by_state[JobState.DEAD] else ""
+    awaited = "the first" if step.type == "first" else f"{by_state[JobState.PENDING] + by_state[JobState.LEASED]:,}"
     return f"waits for {awaited} of {total:,} {'child' if total == 1 else 'children'}{dead}"
 
 

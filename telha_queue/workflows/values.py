@@ -11,12 +11,12 @@ from weakref import ref
 
 from telha_queue._internal.extras import import_extra
 from telha_queue.errors import ConfigError, short_repr
-from telha_queue.worker.codecs.signatures import defining_function, evaluate, signature_of
-from telha_queue.worker.typed import MAX_FORMATS, TYPED, explain, format_of, raw_annotations
+from telha_queue.tasks.codecs.signatures import defining_function, evaluate, signature_of
+from telha_queue.tasks.codecs.typed import MAX_FORMATS, TYPED, explain, format_of, raw_annotations
 from telha_queue.workflows.doubles import DoubleFormat, mock_of
 
 if TYPE_CHECKING:
-    from telha_queue.worker.codecs.typed_format import TypedFormat
+    from telha_queue.tasks.codecs.typed_format import TypedFormat
 
 known_formats: dict[int, TypedFormat] = {}
 """By the id of a live function whose format is the same in every call. A weak dictionary would slow each replay."""
@@ -126,6 +126,6 @@ def extra_fields_of(value: Any) -> dict[str, Any] | None:
 def _typed_modules() -> Any:
     """Import pydantic on first use, since operators' commands read workflows without it."""
     import_extra("pydantic", "typed")
-    import telha_queue.worker.codecs.typed_format
+    import telha_queue.tasks.codecs.typed_format
 
-    return telha_queue.worker.codecs
+    return telha_queue.tasks.codecs

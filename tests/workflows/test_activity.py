@@ -15,14 +15,16 @@ from telha_queue import App, JobState
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import StorageError
 from telha_queue.model.workflow_rows import Rows
+from telha_queue.tasks.codecs.typed import format_of
 from telha_queue.transaction import Transaction
 from telha_queue.worker import Permanent
 from telha_queue.worker.monitoring import running_steps
-from telha_queue.worker.typed import format_of
 from telha_queue.workflows import activity
 from telha_queue.workflows.activity import Activity, read_activity
 from tests.polling import wait_until
 from tests.workflows.harness import ACME, Run
+
+pytestmark = pytest.mark.quick
 
 
 def activity_of(queue, scope, job_id):
@@ -103,7 +105,7 @@ def test_row_is_valid_only_for_its_lease_and_is_purged(hanging):
         next_lease = SimpleNamespace(state=JobState.LEASED, lease_generation=record.lease_generation + 1)
         assert read_activity(rows, next_lease) == Activity()
         run.cancel()
-        assert (world.activity(run), world.row(run) is None) == (Activity(), False)
+        assert [step.name for step in world.activity(run).running] == ["call"]  # the step that hung
         world.may_end.set()
     world.app.queue.purge(run.scope, [run.job_id])
     assert world.row(run) is None

@@ -11,11 +11,13 @@ import pytest
 from telha_queue import JobState
 from telha_queue.worker import Permanent
 from telha_queue.workflows import retry_from
-from telha_queue.workflows.overlap import branches
+from telha_queue.workflows.overlap import stored
 from tests.seed import SEED
 from tests.selection import scaled
 from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns, workflow_task
 from tests.workflows.item_steps import ItemSteps
+
+pytestmark = pytest.mark.usefixtures("short_stall")
 
 
 async def value_of(task):
@@ -58,11 +60,10 @@ class Arrivals(ItemSteps):
     async def start(self, flow):
         semaphore, tasks = asyncio.Semaphore(self.limit), []
         shared = asyncio.create_task(self.steps(flow, ["share"] * self.has_shared_task, "all"))
-        items = self.random.sample(self.items, len(self.items))  # `as_completed` starts coroutines in any order
         if self.form == "coroutines":
             if self.preparation.startswith("step"):
                 await self.steps(flow, ["prepare"], "all")
-            return [self.branch(flow, semaphore, shared, item) for item in items]
+            return [self.branch(flow, semaphore, shared, item) for item in self.items]
         for item in self.items:
             tasks.append(asyncio.create_task(self.branch(flow, semaphore, shared, item)))
             if self.preparation == "step between tasks" and len(tasks) == 1:
@@ -95,6 +96,7 @@ class Arrivals(ItemSteps):
             await flow.sleep("pause", 1)
 
 
+@pytest.mark.quick
 @pytest.mark.usefixtures("any_history")
 def test_loop_over_as_completed_runs_each_step_once_and_gets_its_own_values(queue, clock):
     for number in range(scaled(60)):
@@ -153,13 +155,13 @@ async def save_and_index(flow, work, item):
 def test_new_item_that_arrives_before_the_stored_ones_stops_the_workflow(queue, clock, body):
     calls = Calls(e=[ConnectionError()])
     run = Run(queue, collecting(calls, body, [[*"abcde"], [*"edcba"]], together=3), max_attempts=3)
-    assert "in another order" in finish(run, clock).last_error
+    assert "different input" in finish(run, clock).last_error
     assert len(calls) == len(set(calls))
 
 
 def test_other_order_of_steps_that_did_not_overlap_stops_the_workflow(queue, clock):
     run = Run(queue, collecting(calls := Calls(), save, [[*"ab"], [*"ba"]], together=2), max_attempts=3)
-    assert "in another order" in finish(run, clock).last_error
+    assert "different input" in finish(run, clock).last_error
     assert calls == ["a", "b", "notify"]
 
 
@@ -180,6 +182,7 @@ def saving_as_completed(calls):
     return flow_function
 
 
+@pytest.mark.quick
 def test_as_completed_saves_each_item_once(queue, clock):
     record = finish(Run(queue, saving_as_completed(calls := Calls())), clock)
     assert (record.state, record.attempts, calls) == (JobState.COMPLETED, 0, [2, 1, 0])
@@ -235,6 +238,7 @@ async def reversed_arrivals(flow, items, seen):
     return "".join([await each for each in asyncio.as_completed(tasks)])
 
 
+@pytest.mark.quick
 def test_order_is_stored_with_a_step_that_waits(queue, clock):
     seen = set()
 
@@ -280,82 +284,8 @@ def test_each_loop_and_each_round_has_its_own_order(queue, clock):
     assert orders == [["dcba"], ["wvu", "zyx"]]
 
 
-@pytest.mark.parametrize("has_endless_task", [False, True])
-def test_loop_goes_on_without_a_task_that_a_deploy_has_changed(queue, clock, monkeypatch, has_endless_task):
-    monkeypatch.setattr(branches, "STALL_SECS", 0.01 if has_endless_task else 3600)
-    versions = ["old"]
-
-    async def flow_function(flow):
-        has_arrived = asyncio.Event()
-
-        async def branch(item):
-            if item == "a" and versions == ["old"]:
-                await flow.step("check", int)
-            if item == "b":
-                await flow.step("fetch", has_arrived.wait)
-            return item
-
-        tasks = [asyncio.create_task(branch(item)) for item in "ab"]
-        endless = [asyncio.create_task(asyncio.Event().wait())] if has_endless_task else []
-        arrived = []
-        for arrival in asyncio.as_completed(tasks + endless):
-            arrived.append(await arrival)
-            has_arrived.set()
-            if len(arrived) == len(tasks):
-                break
-        for task in endless:
-            task.cancel()
-        await flow.sleep("pause", 1)
-        return arrived
-
-    (run := Run(queue, flow_function)).run()
-    versions.append("new")
-    finish(run, clock)
-    assert run.result() == ["b", "a"]
-
-
-def test_loop_waits_for_a_task_that_is_behind_a_running_step(queue, clock, monkeypatch):
-    monkeypatch.setattr(branches, "STALL_SECS", 0.005)
-    errors = [ConnectionError()]
-
-    async def slow():
-        if errors:
-            raise errors.pop()
-        await asyncio.sleep(0.05)  # sleep: outlasts the limit for an idle flow
-
-    async def flow_function(flow):
-        lock, has_arrived = asyncio.Lock(), {item: asyncio.Event() for item in "ab"}
-        is_first_run = flow.job.record.lease_generation == 1
-
-        async def first():
-            async with lock:
-                await asyncio.gather(flow.step("a", str), flow.step("also a", str))
-            return "a"
-
-        async def second():
-            await flow.step("b", has_arrived["a"].wait)
-            return "b"
-
-        async def failing():
-            if is_first_run:
-                await has_arrived["b"].wait()
-                await flow.step("save", str)
-            async with lock:
-                await flow.step("slow", slow)
-            return "c"
-
-        arrived = ""
-        for arrival in asyncio.as_completed([asyncio.create_task(each()) for each in (failing, first, second)]):
-            arrived += await arrival
-            has_arrived.get(arrived[-1], asyncio.Event()).set()
-        return arrived
-
-    finish(run := Run(queue, flow_function), clock)
-    assert run.result() == "abc"
-
-
 def test_retry_does_not_wait_for_an_arrival_whose_error_was_withdrawn(queue, clock, monkeypatch):
-    monkeypatch.setattr(branches, "STALL_SECS", 3600)
+    monkeypatch.setattr(stored, "STALL_SECS", 3600)
     calls = Calls(a=[LookupError()])
 
     async def flow_function(flow):
@@ -435,7 +365,7 @@ def test_step_that_failed_alone_leaves_no_arrival(queue, clock):
 
 
 def test_handled_error_does_not_wait_for_the_step_that_follows_its_withdrawn_sibling(queue, clock, monkeypatch):
-    monkeypatch.setattr(branches, "STALL_SECS", 3600)
+    monkeypatch.setattr(stored, "STALL_SECS", 3600)
     calls = Calls(a=[LookupError()], b=[LookupError()])
 
     async def flow_function(flow):
@@ -472,11 +402,6 @@ def test_declaration_survives_the_gap_of_a_discarded_sibling(queue, clock):
     retry_from(queue, ACME, run.job_id, "b")
     assert finish(run, clock).state is JobState.COMPLETED
     assert calls[-2:] == ["audit", "save"]
-
-
-def test_each_arrival_is_stored_once(queue, clock):
-    finish(run := Run(queue, saving_as_completed(Calls())), clock)
-    assert [each for step in run.steps for each in step.arrivals] == [(0, 0, 1), (0, 1, 3), (0, 2, 5)]
 
 
 def test_order_does_not_make_a_value_too_large(queue):
@@ -527,7 +452,7 @@ def test_loop_over_wait_makes_no_more_rounds_in_a_replay(queue, clock):
     assert (record.state, calls) == (JobState.COMPLETED, [4, 0]), record.last_error
 
 
-def test_replayed_branches_run_in_the_order_of_their_calls_and_arrive_in_stored_order(queue, clock):
+def test_replayed_branches_run_and_arrive_in_stored_order(queue, clock):
     async def flow_function(flow):
         turns, returned, ended = [asyncio.Event() for _ in range(3)], [], []
         turns[2].set()
@@ -544,7 +469,7 @@ def test_replayed_branches_run_in_the_order_of_their_calls_and_arrive_in_stored_
         return returned, ended
 
     finish(run := Run(queue, flow_function), clock)
-    assert run.result() == [[0, 1, 2], [2, 1, 0]]
+    assert run.result() == [[2, 1, 0], [2, 1, 0]]
 
 
 @pytest.mark.filterwarnings("error")  # about a coroutine that was never awaited
@@ -579,6 +504,7 @@ def test_changed_input_after_a_background_task_still_takes_its_stored_step(queue
         upload = asyncio.create_task(flow.step("upload", calls, "upload"))
         await flow.step("log", calls, "begun")
         await upload
+        flow.changed("log")
         logged = await flow.step("log", calls, next(times))
         await flow.sleep("pause", 1)
         return logged
@@ -614,6 +540,7 @@ def test_input_that_a_deploy_has_changed_does_not_take_a_later_step(queue, clock
     async def flow_function(flow):
         await asyncio.gather(flow.step("a", str), flow.step("b", str))
         values = []
+        flow.changed("poll")
         for _ in range(3):
             values.append(await flow.step("poll", calls, versions[-1]))
             await flow.sleep("pause", 1)
@@ -680,7 +607,7 @@ def test_step_with_a_name_of_the_background_task_does_not_pass_on_its_old_values
 @pytest.mark.parametrize(
     ("exports", "first_rounds", "replayed_rounds"), [(1, 1, 0), (1, 4, 1), (2, 1, 0), (2, 2, 0), (2, 2, 1)]
 )
-def test_new_call_does_not_take_a_poll_that_the_replay_has_omitted(
+def test_replay_that_omits_a_poll_stops_instead_of_taking_its_value_later(
     queue, clock, exports, first_rounds, replayed_rounds, reports_progress
 ):
     calls, states = Calls(), {"export": "running", "database": "up"}
@@ -711,42 +638,8 @@ def test_new_call_does_not_take_a_poll_that_the_replay_has_omitted(
         await flow.step("status", status, "database")
         return await flow.step("status", status, "export")
 
-    finish(run := Run(queue, flow_function), clock)
-    assert run.result() == "done"
-    assert calls == ["export"] * first_rounds + ["database", "export", "export"]
-
-
-@pytest.mark.parametrize("has_watcher", [False, True])
-def test_new_call_does_not_take_an_omitted_poll_of_its_own_item(queue, clock, has_watcher):
-    calls, done = Calls(), set()
-
-    def status(item):
-        calls(f"status {item}")
-        if item == "database":
-            calls.errors["status a"] = [ConnectionError()]
-        return item in done
-
-    async def flow_function(flow):
-        may_end = asyncio.Event()
-
-        async def export(item):
-            await may_end.wait()
-            done.add(item)
-
-        async def poll(item):
-            if flow.job.record.lease_generation == 1:
-                await flow.step("status", status, item)
-
-        tasks = [asyncio.create_task(flow.step("export", export, item)) for item in "ab"]
-        await (asyncio.create_task(poll("a")) if has_watcher else poll("a"))
-        await poll("b")
-        may_end.set()
-        await asyncio.gather(*tasks)
-        await flow.step("status", status, "database")
-        return [await flow.step("status", status, item) for item in "ab"]
-
-    finish(run := Run(queue, flow_function), clock)
-    assert run.result() == [True, True]
+    assert "StepMismatch" in finish(Run(queue, flow_function), clock).last_error
+    assert calls == ["export"] * first_rounds + ["database", "export"]
 
 
 @pytest.mark.parametrize("has_error", [False, True])
@@ -755,6 +648,7 @@ def test_changed_input_takes_its_step_although_a_background_task_has_left_one_of
 
     async def flow_function(flow):
         await work_while_polling(flow, [str, "working"], is_cancelled=False)
+        flow.changed("status")
         reported = await flow.step("status", int, next(times))
         await (flow.step("notify", calls, "notify") if has_error else flow.sleep("pause", 1))
         return reported

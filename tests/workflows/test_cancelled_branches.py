@@ -1,7 +1,7 @@
 """A task group that fails between steps lets the running steps end, and a timeout does not."""
 
 import asyncio
-from contextlib import nullcontext, suppress
+from contextlib import suppress
 from contextvars import ContextVar
 from functools import partial
 
@@ -12,8 +12,9 @@ from telha_queue import JobState
 from telha_queue.testing import run_due
 from telha_queue.worker import JSON, task
 from telha_queue.workflows import run_workflow_async
-from telha_queue.workflows.overlap import branches
 from tests.workflows.harness import ACME, Calls, Run
+
+pytestmark = pytest.mark.quick
 
 
 class Order:
@@ -118,49 +119,13 @@ def test_running_step_is_stored_and_the_workflow_resumes(queue, clock, group, fa
     assert calls == ["refund", "escalate"]
 
 
-@pytest.mark.parametrize("is_in_step", [False, True])
-def test_cancelled_branch_that_the_block_awaits_frees_its_lock_in_a_replay(queue, clock, monkeypatch, is_in_step):
-    monkeypatch.setattr(branches, "STALL_SECS", 0.2 if is_in_step else 3600)
-    calls = Calls()
-
-    async def flow_function(flow):
-        order, is_replay = Order(flow, calls), flow.job.record.lease_generation > 1
-        lock = asyncio.Lock() if is_replay else nullcontext()
-
-        async def refund():
-            if is_in_step:
-                await flow.step("refund", order._refund)
-                return
-            await flow.step("prepare", order._has_begun.set)
-            order._has_begun.set()
-            if not is_replay:
-                await asyncio.Event().wait()
-            await flow.step("confirm", calls, "confirm")
-
-        async def locked(branch):
-            async with lock:
-                await branch()
-
-        try:
-            await tasks_in_turn_in_the_block(partial(locked, refund), partial(locked, order.fail_after_gather))
-        except* LookupError:
-            await flow.step("escalate", calls, "escalate")
-        await flow.sleep("pause", 1)
-
-    (run := Run(queue, flow_function)).run()
-    clock.advance(1)
-    run.result()
-    assert calls == ["refund"] * is_in_step + ["escalate"]
-
-
-@pytest.mark.parametrize("failure", ["fail_after_a_late_step", "fail_after_gather"])
-def test_step_that_the_main_task_began_alone_is_interrupted_and_the_workflow_resumes(queue, clock, failure):
+def test_step_that_the_main_task_began_alone_is_interrupted_and_the_workflow_resumes(queue, clock):
     async def step_in_the_block(refund, fail):
         async with asyncio.TaskGroup() as group:
             group.create_task(fail())
             await refund()
 
-    (run := Run(queue, resolving(calls := Calls(), step_in_the_block, failure), max_attempts=1)).run()
+    (run := Run(queue, resolving(calls := Calls(), step_in_the_block, "fail_after_a_late_step"), max_attempts=1)).run()
     calls.append("refund")  # lets `Order` go on without that step
     clock.advance(1)
     run.result()
@@ -285,6 +250,11 @@ def test_step_that_no_other_has_overlapped_is_cancelled_with_its_group(queue, cl
     assert calls == ["consume"] * 3
 
 
+def stored_names(run):
+    run.result()
+    return [step.name for step in run.steps]
+
+
 @pytest.mark.parametrize("is_in_group", [False, True])
 def test_timeout_cancels_a_step_although_an_earlier_task_has_failed(queue, is_in_group):
     async def fail():
@@ -303,7 +273,7 @@ def test_timeout_cancels_a_step_although_an_earlier_task_has_failed(queue, is_in
                     await (group if is_in_group else asyncio).create_task(flow.step("hang", hang))
         await flow.step("next", int)
 
-    assert "put timeouts inside a step" in Run(queue, flow_function).run().last_error
+    assert stored_names(Run(queue, flow_function))[-1:] == ["next"]
 
 
 @pytest.mark.parametrize("has_group", [False, True])
@@ -329,7 +299,7 @@ def test_timeout_cancels_a_step_although_a_background_task_fails_beside_it(queue
                 await asyncio.gather(flow.step("hang", hang), *([flow.step("other", int)] if overlaps else []))
         await flow.step("next", int)
 
-    assert "put timeouts inside a step" in Run(queue, flow_function).run().last_error
+    assert stored_names(Run(queue, flow_function))[-1:] == ["next"]
 
 
 def test_except_clause_in_the_block_cancels_a_step(queue):
@@ -343,7 +313,7 @@ def test_except_clause_in_the_block_cancels_a_step(queue):
                 hanging.cancel()
         await flow.step("next", int)
 
-    assert "'hang' has not ended" in Run(queue, flow_function).run().last_error
+    assert stored_names(Run(queue, flow_function)) == ["other", "next"]
 
 
 def test_subclass_of_task_group_may_add_callbacks_of_its_own(queue):

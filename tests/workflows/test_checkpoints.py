@@ -64,6 +64,7 @@ def test_retry_from_a_step_hides_the_checkpoint_from_all_later_attempts(queue, f
     assert load == [None] * 3
 
 
+@pytest.mark.quick
 def test_checkpoint_from_between_steps_stays_visible(queue, clock):
     load, read = Loader(Permanent()), Loader(save=id)
 
@@ -81,6 +82,7 @@ def test_checkpoint_from_between_steps_stays_visible(queue, clock):
     assert read == [b"saved"] * 2
 
 
+@pytest.mark.quick
 def test_workflow_can_read_the_checkpoint_of_its_unfinished_step(queue):
     load, seen = Loader(Permanent()), []
     run = Run(queue, lambda flow: [seen.append(flow.job.durable_continuation), flow.step("load", load, flow.job)])
@@ -102,6 +104,7 @@ def test_asking_for_a_hidden_checkpoint_warns_once(queue, clock, caplog, monkeyp
     assert caplog.text.count("the checkpoint belongs to an earlier step") == warnings
 
 
+@pytest.mark.quick
 def test_step_that_replaces_a_failed_one_does_not_find_its_checkpoint(queue):
     load = Loader(Permanent())
     run = Run(queue, lambda flow: flow.step("old", load, flow.job))
@@ -193,7 +196,6 @@ def test_sibling_that_runs_beside_the_owner_does_not_find_its_checkpoint(order):
     assert seen == [None, None]
 
 
-@pytest.mark.matrix
 def test_tool_of_an_agent_finds_its_checkpoint():
     pydantic_ai = pytest.importorskip("pydantic_ai")
     from telha_queue.contrib.pydantic_ai import TelhaDurability

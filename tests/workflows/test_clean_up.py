@@ -73,6 +73,7 @@ def test_deferred_job_waits_for_cancelled_handlers(live_app, ending):
     assert calls == (["delete", "create"] if ending == "outlasted" else ["create", "delete"])
 
 
+@pytest.mark.quick
 def test_inline_run_reports_its_stop(app):
     calls = []
 

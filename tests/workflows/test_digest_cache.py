@@ -133,6 +133,7 @@ def test_equal_arguments_are_digested_once(computed, message, count):
     assert computed.call_count == 1
 
 
+@pytest.mark.quick
 def test_argument_that_changes_while_it_is_digested_is_not_cached(computed):
     expected, items = computed(([1],), {}), [1]
     computed.side_effect = lambda *_: items.append(2) or "of the changed list"
@@ -141,11 +142,13 @@ def test_argument_that_changes_while_it_is_digested_is_not_cached(computed):
     assert call_digest(print, ([1],), {}) == expected
 
 
+@pytest.mark.quick
 def test_proxies_have_the_digest_of_release_0_5():
     lazy = pytest.importorskip("django.utils.functional").SimpleLazyObject
     assert call_digest(print, ([1, lazy(lambda: {1: 2}), lazy(object)],), {}) == "adf6743bc05422cf"
 
 
+@pytest.mark.quick
 def test_cache_is_bounded(monkeypatch):
     monkeypatch.setattr(inputs, "MAX_CACHED_DIGESTS", 10)
     for number in range(25):

@@ -14,6 +14,8 @@ from pydantic import BaseModel, HttpUrl
 from telha_queue.workflows.inputs import uncompared_types
 from tests.workflows.harness import Run
 
+pytestmark = pytest.mark.quick
+
 
 class Page(BaseModel):
     url: HttpUrl
@@ -51,25 +53,6 @@ def test_error_names_no_type_if_the_calls_are_really_equal(queue):
 
     error = Run(queue, flow_function).run().last_error
     assert ("the same arguments" in error, "not compared" in error) == (True, False)
-
-
-def test_warning_about_branches_that_take_turns_names_the_type(queue, clock, caplog):
-    async def flow_function(flow):
-        lock = asyncio.Lock()
-
-        async def branch(number):
-            for _ in range(2):
-                async with lock:
-                    await flow.step("read", ignore, IPv4Address(number))
-
-        await asyncio.gather(branch(1), branch(2))
-        await flow.sleep("pause", 1)
-
-    run = Run(queue, flow_function)
-    run.run()
-    clock.advance(1)
-    run.result()
-    assert caplog.text.count("values of type IPv4Address are not compared") == 2
 
 
 ADDRESS = IPv4Address(1)

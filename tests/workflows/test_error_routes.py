@@ -10,6 +10,8 @@ from telha_queue import App
 from telha_queue.errors import JobFailed
 from telha_queue.worker import Permanent
 
+pytestmark = pytest.mark.quick
+
 
 async def returning_its_error(awaitable):
     try:
@@ -41,16 +43,6 @@ async def first_waiter(step, *, catches=False):
 
 async def first_waiter_of_a_caught_error(step):
     await first_waiter(step, catches=True)
-
-
-async def waiter_of_a_gather(step):
-    async def sibling():
-        await asyncio.wait([batch])
-        await step("next")
-
-    batch = asyncio.gather(step("pay"))
-    await finish(sibling())
-    await batch
 
 
 async def logging_callback(step):
@@ -183,12 +175,12 @@ def run_and_retry(program):
         if name.startswith("pay") and calls.count(name) == 1:
             raise Permanent(name)
 
-    @app.workflow(max_attempts=1, unordered_branches=True)
+    @app.workflow(max_attempts=1)
     async def order(flow):
         async def step(name):
             await flow.step("work", work, name)
 
-        await asyncio.create_task(program(step))  # a step of the workflow's own task would handle every error
+        await asyncio.create_task(program(step))
 
     with app.testing():
         with pytest.raises(JobFailed, match="pay"):
@@ -204,11 +196,8 @@ def run_and_retry(program):
     [
         first_waiter,
         first_waiter_of_a_caught_error,
-        waiter_of_a_gather,
-        logging_callback,
         callback_with_a_lazy_argument,
         task_with_a_lazy_result,
-        later_task_of_a_group,
     ],
 )
 def test_retry_runs_a_step_whose_error_has_not_reached_the_next_one(program):
@@ -219,6 +208,8 @@ def test_retry_runs_a_step_whose_error_has_not_reached_the_next_one(program):
     "program",
     [
         waiting_creator,
+        logging_callback,
+        later_task_of_a_group,
         end_of_a_group,
         reader_in_a_group,
         task_of_a_callback,

@@ -98,6 +98,7 @@ def test_only_errors_that_the_rules_name_are_retried_first(queue, clock, is_asyn
     assert repr(seen[0]) == repr(seen[1])
 
 
+@pytest.mark.quick
 def test_retried_error_has_the_frames_of_the_workflow_and_the_step(queue):
     error = Run(queue, catching(Calls(a=[ConnectionError("reset")]), [], is_async=False)).run().last_error
     assert error.index("in flow_function") < error.index("in __call__")
@@ -105,6 +106,7 @@ def test_retried_error_has_the_frames_of_the_workflow_and_the_step(queue):
     assert error.splitlines()[2].endswith("in handler")
 
 
+@pytest.mark.quick
 def test_catching_loop_ends_with_a_cancellation(queue):
     turns = []
 
@@ -117,6 +119,7 @@ def test_catching_loop_ends_with_a_cancellation(queue):
     assert (Run(queue, flow_function).run().dead_reason, turns) == ("cancelled", [0])
 
 
+@pytest.mark.quick
 def test_only_the_first_run_has_an_attribute_that_cannot_be_stored(queue, clock):
     seen = []
     run = Run(queue, catching(Calls(a=[DeclinedError(response=sys.stdin, names={*"abcdefg"})]), seen, is_async=False))

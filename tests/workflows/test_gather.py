@@ -21,8 +21,6 @@ from telha_queue.workflows.replay import Replay
 from telha_queue.workflows.status import read_status
 from tests.workflows.harness import ACME, DEATH, Calls, Run, child, crash, workflow_task
 
-on_both_paths = pytest.mark.parametrize("start", ["one write", "general"], indirect=True)
-"""Keeps the general path in the quick suite."""
 in_one_write = pytest.mark.parametrize("start", ["one write"], indirect=True)
 
 
@@ -30,7 +28,7 @@ def use_general_path(monkeypatch):
     monkeypatch.setattr(Gather, "_start_and_suspend", lambda self: None)
 
 
-@pytest.fixture(autouse=True, params=["one write", pytest.param("general", marks=pytest.mark.matrix)])
+@pytest.fixture(autouse=True, params=["one write", "general"])
 def start(request, monkeypatch):
     """Run each test with and without the shortcut that starts a gather and suspends its workflow in one write."""
     if request.param == "general":
@@ -80,7 +78,7 @@ def after_call(calls, flow_function):
     return lambda flow: calls("before") and flow_function(flow)
 
 
-@on_both_paths
+@pytest.mark.quick
 def test_starting_a_gather_resets_the_attempts(queue, clock, calls, echo):
     calls.errors["before"] = [OSError()]
     run = Run(queue, after_call(calls, gathers(echo, "a")), echo)
@@ -89,7 +87,7 @@ def test_starting_a_gather_resets_the_attempts(queue, clock, calls, echo):
     assert (run.run(tasks=[]).attempts, states(queue, "echo")) == (0, ["pending"])
 
 
-@on_both_paths
+@pytest.mark.quick
 def test_retry_before_a_gather_does_not_rerun_its_dead_children(queue, calls, echo):
     calls.errors.update(before=[Permanent()], a=[Permanent()])
     run = Run(queue, after_call(calls, gathers(echo, "a")), echo)
@@ -136,7 +134,6 @@ def test_both_paths_store_the_same_rows(make_queue, clock, calls, echo, monkeypa
     assert len(expected["rows"]) > 1
 
 
-@pytest.mark.matrix
 def test_more_children_than_fit_in_a_transaction(queue, calls, echo):
     names = [str(number) for number in range(2100)]
     run = Run(queue, gathers(echo, names), echo)
@@ -146,12 +143,12 @@ def test_more_children_than_fit_in_a_transaction(queue, calls, echo):
     assert queue.data(STEPS_FAMILY).scan() == []
 
 
-@pytest.mark.matrix
 def test_large_payloads_and_results(queue, echo):
     names = [f"{number:900000}" for number in range(20)]
     assert Run(queue, lambda flow: gathers(echo, names)(flow) == names, echo).result()
 
 
+@pytest.mark.quick
 def test_plain_specs_return_bytes(queue):
     raw = task("raw", keeps_result=True)(lambda job: job.payload or None)
     run = Run(queue, lambda flow: repr(flow.gather("all", [JobSpec("raw", b"x"), raw.spec()])), raw)
@@ -377,7 +374,7 @@ def test_invalid_first_enqueues_nothing(queue, count, secs):
 def test_changed_number_of_children_is_a_mismatch(queue, echo):
     run = Run(queue, gathers(echo, "ab"), echo)
     run.run(tasks=[])
-    run.function = gathers(echo, "abc")
+    run.function = lambda flow: flow.changed("all") or gathers(echo, "abc")(flow)
     assert "StepMismatch: gather 'all' has 3 children, but was stored with 2" in run.run().last_error
 
 
@@ -385,7 +382,7 @@ def test_changed_number_of_children_is_a_mismatch(queue, echo):
     ("spec", "reason"),
     [
         ("echo", "must be a task's spec"),
-        (JobSpec("echo", idempotency_key="k"), "idempotency or unique key"),
+        (JobSpec("echo", idempotency_key="k"), "idempotency key"),
         (JobSpec("echo", priority=-1), "priority"),
         (TaskSpec.of(JobSpec("echo"), bytes, Scope.named("other")), "has scope other"),
     ],
@@ -447,14 +444,14 @@ def test_workflow_wakes_if_the_next_wake_job_is_rejected(queue, monkeypatch, err
     assert run.result() == [*"ab"]
 
 
-def test_retention_purges_a_child_whose_failure_is_stored(make_queue, clock, calls, echo):
+def test_retention_keeps_a_dead_child_until_its_partial_gather_ends(make_queue, clock, calls, echo):
     queue, calls.errors["a"] = make_queue(purge_after_secs=100), [Permanent()]
     run = Run(queue, lambda flow: reasons(flow.gather("all", [child(echo, "a"), *by_hand("b")], partial=True)), echo)
-    for remaining in ["not_retryable"], []:  # the second run stores the failure
+    for _ in range(2):
         run.run()
         clock.advance(1000)
         queue.reap_expired(), queue.reap_expired()
-        assert states(queue, "echo") == remaining
+        assert states(queue, "echo") == ["not_retryable"]
     finish(queue, "b")
     assert run.result() == ["not_retryable", "b"]
 

@@ -16,6 +16,8 @@ from telha_queue.worker import Permanent
 from tests.seed import SEED
 from tests.selection import scaled
 
+pytestmark = pytest.mark.quick
+
 
 async def gathered(tasks):
     return await asyncio.gather(*tasks, return_exceptions=True)
@@ -154,12 +156,9 @@ def test_retry_runs_the_failed_steps_that_nothing_has_reacted_to(number):
     rng = Random(f"{SEED} {number}")
     tree, program, app = generate(rng, count()), Program(rng), App("unused")
 
-    @app.workflow(max_attempts=1, unordered_branches=True)
+    @app.workflow(max_attempts=1)
     async def tasks(flow):
-        # A step of the workflow's own task would handle every error, if all branches had ended.
-        await (
-            asyncio.create_task(program.run(flow, tree)) if tree.steps_before_collecting else program.run(flow, tree)
-        )
+        await program.run(flow, tree)
 
     with app.testing():
         handle = tasks.enqueue()
@@ -211,7 +210,7 @@ def test_in_a_graph_of_tasks_only_direct_and_indirect_readers_handle_an_error(nu
             receivers.add(node)
     with_step = {node for node in nodes if rng.random() < 0.4}
 
-    @app.workflow(max_attempts=1, unordered_branches=True)
+    @app.workflow(max_attempts=1)
     async def graph(flow):
         async def run(node):
             if node == 0:

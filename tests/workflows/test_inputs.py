@@ -25,14 +25,6 @@ class Tagged:
     tags: frozenset[str]
 
 
-def result_after_three_pauses(queue, clock, function):
-    run = Run(queue, function, max_attempts=1)
-    for _ in range(3):
-        run.run()
-        clock.advance(1)
-    return run.result()
-
-
 def bills(calls, names):
     return lambda flow: [flow.step("bill", calls, name) for name in names]
 
@@ -44,58 +36,11 @@ def test_reordered_calls_run_nothing(queue, clock, order):
     run.run()
     run.function = bills(calls, order)
     clock.advance(10)
-    assert "StepMismatch: the calls of step 'bill' are in another order" in run.run().last_error
+    assert "StepMismatch: step 'bill' has a different input" in run.run().last_error
     assert calls == ["a", "b", "c"]
 
 
-def test_reordering_names_the_attempt_if_it_was_read(queue, clock):
-    calls = Calls(b=[OSError()])
-    run = Run(queue, lambda flow: bills(calls, "ab" if flow.job.attempt == 1 else "ba")(flow))
-    run.run()
-    clock.advance(10)
-    assert "read job.attempt only inside the step" in run.run().last_error
-
-
-def test_input_that_only_differs_is_a_warning(queue, clock, caplog):
-    def flow_function(flow):
-        for _ in range(3):
-            flow.step("poll", lambda client, job: None, object(), "same")
-            flow.step("stamp", int, clock())
-            flow.sleep("pause", 1)
-
-    run = Run(queue, flow_function)
-    for _ in range(3):
-        run.run()
-        clock.advance(1)
-    run.result()
-    assert "step 'stamp' has a different input" in caplog.text
-    assert "poll" not in caplog.text
-
-
-def test_attempt_as_an_input_is_not_a_reordering(queue, clock):
-    errors = [None, OSError(), None, None]
-
-    def poll(attempt):
-        if error := errors.pop(0):
-            raise error
-        return attempt
-
-    run = Run(queue, lambda flow: [flow.step("poll", poll, flow.job.attempt) for _ in range(3)])
-    run.run()
-    clock.advance(10)
-    assert run.result() == [1, 2, 1]
-
-
-def test_reading_the_attempt_does_not_excuse_a_reordering(queue, clock):
-    calls = Calls(b=[OSError()])
-    run = Run(queue, bills(calls, "abc"))
-    run.run()
-    run.function = lambda flow: [flow.step("bill", calls, name) for name in "cba" if flow.job.attempt]
-    clock.advance(10)
-    assert "StepMismatch" in run.run().last_error
-    assert calls == ["a", "b", "b"]
-
-
+@pytest.mark.quick
 @pytest.mark.parametrize("dump", [yaml.safe_dump, yaml.dump])
 def test_yaml_writes_an_ordered_set_as_a_set(dump):
     assert dump(SetOrderer().apply({"tags": {"a", "b"}})) == dump({"tags": {"a", "b"}})
@@ -114,6 +59,7 @@ def test_digest_is_fixed_and_ignores_only_order_and_objects():
     assert len({*map(value_digest, values)}) == len(values)
 
 
+@pytest.mark.quick
 def test_nested_and_derived_sets_are_ordered():
     letters = "abcdefghij"
     value = SetOrderer().apply({"plain": set(letters), "nested": [(Tagged(frozenset(letters)),)]})
@@ -123,6 +69,7 @@ def test_nested_and_derived_sets_are_ordered():
     assert (plain.pop(), hash(tags), repr(plain & {"c", "b"})) == ("a", hash(frozenset(letters)), "{'b', 'c'}")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("given", "stored", "indexes"),
     [
@@ -163,62 +110,6 @@ def test_job_with_the_key_of_a_later_child_is_not_adopted(queue, clock, name):
     assert run.result() == ["a", "b"]
 
 
-@pytest.mark.parametrize("hosts", ["aaa", "abc"])
-def test_client_that_its_step_changes_is_not_taken_for_a_reordering(queue, clock, hosts):
-    @dataclass
-    class Client:
-        calls: int = 0
-
-    def poll(client, host):
-        client.calls += 1
-
-    def watch(flow):
-        client = Client()
-        for _ in range(3):
-            for host in hosts:
-                flow.step("poll", poll, client, host)
-            flow.sleep("pause", 1)
-        return "done"
-
-    assert result_after_three_pauses(queue, clock, watch) == "done"
-
-
-def test_item_that_equals_a_changed_one_is_still_a_reordering(queue):
-    orders = [[(0, "a"), (0, "b"), (1, "a")], [(1, "a"), (0, "a"), (0, "b")]]
-
-    def bill(order, host):
-        if orders and order["n"] == 0:
-            raise ConnectionError(host)
-        order["n"] += 1
-
-    run = Run(queue, lambda flow: [flow.step("bill", bill, {"n": n}, host) for n, host in orders.pop()], max_attempts=1)
-    run.run()
-    run.retry()
-    assert "another order" in run.run().last_error
-
-
-@pytest.mark.parametrize("padding", [0, 2000])
-@pytest.mark.parametrize("wrap", [lambda method: method, partial, lambda method: lambda: method() or None])
-def test_client_that_another_step_changes_is_not_taken_for_a_reordering(queue, clock, wrap, padding):
-    @dataclass
-    class Client:
-        table: list
-        calls: int = 0
-
-        def keep_alive(self):
-            self.calls += 1
-
-    def watch(flow):
-        client = Client([0] * padding)
-        for _ in range(3):
-            flow.step("keep alive", wrap(client.keep_alive))
-            flow.step("poll", bool, client)
-            flow.sleep("pause", 1)
-        return "done"
-
-    assert result_after_three_pauses(queue, clock, watch) == "done"
-
-
 def test_digest_reads_a_bounded_part_of_any_argument():
     reads = []
 
@@ -249,7 +140,7 @@ def test_reordered_large_arguments_run_nothing(queue, clock, body):
     run.run()
     documents.reverse()
     clock.advance(1)
-    assert "another order" in run.run().last_error
+    assert "different input" in run.run().last_error
 
 
 def contract(name):
@@ -289,40 +180,23 @@ def reads_contracts(names, wrap=str):
 )
 def test_reordered_long_strings_with_one_sample_run_nothing(queue, clock, wrap):
     run = Run(queue, reads_contracts("ab", wrap))
-    assert "another order" in resume_with(run, clock, reads_contracts("ba", wrap)).last_error
+    assert "different input" in resume_with(run, clock, reads_contracts("ba", wrap)).last_error
     assert run.steps[0].input == run.steps[1].input
 
 
-@pytest.mark.parametrize(
-    ("names", "warns"), [("ab", False), ("cd", True), (["c", "longer"], True), (["longer", "c"], True)]
-)
-def test_long_string_that_only_differs_is_a_warning(queue, clock, caplog, names, warns):
-    assert resume_with(Run(queue, reads_contracts("ab")), clock, reads_contracts(names)).state is JobState.COMPLETED
-    assert ("different input" in caplog.text) == warns
+@pytest.mark.parametrize("names", ["ab", "cd", ["c", "longer"], ["longer", "c"]])
+def test_long_string_that_differs_is_a_mismatch(queue, clock, names):
+    job = resume_with(Run(queue, reads_contracts("ab")), clock, reads_contracts(names))
+    assert (job.state is JobState.COMPLETED) == (names == "ab")
 
 
 @pytest.mark.parametrize("is_reordered", [False, True])
-def test_step_without_a_checksum_is_compared_by_its_sample(queue, clock, caplog, monkeypatch, is_reordered):
+def test_step_without_a_checksum_is_compared_by_its_sample(queue, clock, monkeypatch, is_reordered):
     names = ["a", "longer"]
     monkeypatch.setattr(replay, "split_digest", lambda digest: (split_digest(digest)[0], ""))  # as 0.4.0 stores it
     run = Run(queue, reads_contracts(names))
     job = resume_with(run, clock, reads_contracts(sorted(names, reverse=is_reordered)))
-    assert ("another order" in (job.last_error or "")) == ("different input" in caplog.text) == is_reordered
-
-
-def test_long_string_that_its_step_replaces_is_not_taken_for_a_reordering(queue, clock):
-    def revise(draft):
-        draft["text"] = contract(str(int(draft["text"].strip("x")) + 1))
-
-    def edit(flow):
-        draft = {"text": contract("0")}
-        for _ in range(3):
-            for _ in range(2):
-                flow.step("revise", revise, draft)
-            flow.sleep("pause", 1)
-        return "done"
-
-    assert result_after_three_pauses(queue, clock, edit) == "done"
+    assert ("different input" in (job.last_error or "")) == is_reordered
 
 
 def test_long_string_has_fixed_digests_and_is_read_once(monkeypatch):

@@ -28,6 +28,7 @@ def bulk(queue, action, dry_run=False, limit=None, **fields):
     return report.done, report.reasons
 
 
+@pytest.mark.quick
 def test_retry_skips_the_losers_of_a_race_unless_named(queue, send, calls):
     specs = [child(send, "bad"), child(send, "sms"), child(send.options(delay_secs=600), "call")]
     Run(queue, lambda flow: flow.first("race", specs), send).result()
@@ -37,6 +38,7 @@ def test_retry_skips_the_losers_of_a_race_unless_named(queue, send, calls):
     assert bulk(queue, "retry", id_prefix=str(queue.list(ACME, state=JobState.DEAD)[0].job_id)) == (1, {})
 
 
+@pytest.mark.quick
 def test_retry_skips_a_replaced_child(queue, send):
     run = Run(queue, lambda flow: flow.gather("all", [child(send, "bad")]), send)
     run.run()
@@ -46,6 +48,7 @@ def test_retry_skips_a_replaced_child(queue, send):
     assert bulk(queue, "retry") == (0, {membership.SUPERSEDED: 1})
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("step", ["start", "defer", "partial", "restart"])
 def test_retry_runs_a_failed_job_that_nothing_replaced(queue, send, step):
     rounds = []

@@ -1,5 +1,7 @@
 """A workflow resumes in a copy of its queue, and in a restored snapshot."""
 
+import pytest
+
 from telha_queue import JobState, Queue, restore
 from telha_queue.copying import copy_queue
 from telha_queue.worker import JSON, task
@@ -46,6 +48,7 @@ def test_workflow_resumes_after_a_copy(ends):
         workflow.check_resumes(queue)
 
 
+@pytest.mark.quick
 def test_workflow_resumes_after_a_restore(tmp_path, clock):
     with Queue.open(tmp_path / "queue", clock=clock) as queue:
         workflow = Interrupted(queue)

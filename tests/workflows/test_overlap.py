@@ -13,9 +13,7 @@ import anyio
 import pytest
 
 from telha_queue import JobState, current_flow
-from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import JobError
-from telha_queue.model.workflow_rows import Rows, step_fields
 from telha_queue.testing import run_due
 from telha_queue.worker import JSON, Permanent, Worker, task
 from telha_queue.workflows import retry_from, run_workflow_async
@@ -73,18 +71,6 @@ def test_steps_run_at_once_and_are_stored_as_they_end(queue, clock, together):
     assert (run.result(), tools) == ([["slow", "a"], ["b"]], ["b", "slow", "a"])
     stored = [(step.number, step.value, step.overlaps) for step in run.steps]
     assert stored == [(1, b'"b"', True), (2, b'"slow"', True), (3, b'"a"', True), (4, b"0", False), (5, b"", False)]
-
-
-def test_earlier_releases_find_another_name(queue):
-    async def flow_function(flow):
-        await asyncio.gather(flow.step("a", int, 1), flow.step("a", int, 2))
-
-    (run := Run(queue, flow_function)).result()
-    fields = step_fields(queue.data(STEPS_FAMILY).get(Rows(queue, ACME, run.job_id).step(1)))
-    assert (fields["name"], "overlaps" in fields) == (
-        "a\noverlaps; needs telha-queue 0.6\nneeds telha-queue 0.3",
-        False,
-    )
 
 
 def test_blocking_functions_do_not_delay_the_write_of_one_that_has_returned(queue):
@@ -158,6 +144,7 @@ def test_error_that_the_workflow_handles_is_replayed(queue, clock, together, rai
     assert "StepMismatch" not in "".join(event.detail or "" for event in record.events)
 
 
+@pytest.mark.quick
 def test_workflow_may_return_after_catching_an_error_from_gather(queue):
     tools = Tools(bad=[KeyError()])
 
@@ -301,6 +288,7 @@ async def _grouped(tasks):
 awaiting = pytest.mark.parametrize("errors_of", [_gathered, _waited, _shielded, _timed, _grouped])
 
 
+@pytest.mark.quick
 @awaiting
 @pytest.mark.parametrize("failing", ["step", "code"])
 @pytest.mark.parametrize("in_new_task", [False, True])
@@ -327,6 +315,7 @@ def test_error_that_a_branch_has_collected_stays_handled(queue, clock, errors_of
     assert [tools.count(name) for name in ("pay", "cancel", "confirm", "ship")] == [1, 1, 0, 3]
 
 
+@pytest.mark.quick
 @awaiting
 @pytest.mark.parametrize("is_nested", [False, True])
 @pytest.mark.parametrize("raises_own", [False, True])
@@ -376,71 +365,24 @@ def test_retry_does_not_run_a_step_that_a_new_branch_has_compensated(queue, is_t
     assert (run.run().state, tools.count("pay"), tools.count("undo")) == (JobState.DEAD, 1, 1)
 
 
-@together
-def test_own_step_after_all_branches_handles_their_errors(queue, together):
-    tools = Tools(bad=[ValueError()])
-
-    async def flow_function(flow):
-        background = asyncio.ensure_future(together(tools.chain(flow, "bad")))
-        await tools.chain(flow, "slow")
-        await asyncio.wait([background])
-        await tools.chain(flow, "unlock")
-        return await background
-
-    run = Run(queue, flow_function)
-    assert "retry from step 2" in run.run().last_error
-    retry_from(queue, ACME, run.job_id, 2)
-    assert (run.result(), tools) == ([["bad"]], ["bad", "slow", "unlock", "bad", "unlock"])
-
-
-def test_error_that_is_replayed_after_its_stretch_stays_handled(queue, clock, caplog):
-    tools = Tools(bad=[Permanent()])
-
-    async def flow_function(flow):
-        is_replay, has_passed = "undo" in tools, asyncio.Event()
-
-        async def late_in_a_replay():
-            if is_replay:
-                await has_passed.wait()
-            await tools.chain(flow, "bad")
-
-        background = asyncio.create_task(late_in_a_replay())
-        await tools.chain(flow, "slow")
-        if not is_replay:
-            await asyncio.wait([background])
-        await tools.chain(flow, "undo")
-        await flow.sleep("pause", 1)
-        has_passed.set()
-        await asyncio.wait([background])
-        raise Permanent("undone") from None
-
-    finish(run := Run(queue, flow_function), clock)
-    run.retry()
-    assert ("undone" in run.run().last_error, tools) == (True, ["bad", "slow", "undo"])
-    gc.collect()
-    assert "never retrieved" not in caplog.text
-
-
-def test_steps_after_a_failure_that_is_never_awaited_are_sequential(queue, clock):
-    tools, inputs = Tools(bad=[ValueError()], end=[KeyError()]), count()
+@pytest.mark.parametrize("has_changed_input", [False, True])
+def test_own_step_does_not_handle_an_error_that_no_task_has_read(queue, clock, has_changed_input):
+    tools, inputs = Tools(bad=[ValueError()]), count()
 
     async def flow_function(flow):
         background = asyncio.create_task(tools.chain(flow, "bad"))
         await tools.chain(flow, "slow")
         await asyncio.wait([background])
-        if flow.added("charge"):
-            await flow.step("charge", lambda _: tools("charge"), next(inputs))
-        for _ in range(2):
-            await asyncio.gather(tools.chain(flow, "cpu"), tools.chain(flow, "disk"))
-            await flow.sleep("pause", 1)
-        await tools.chain(flow, "end")
+        await flow.step("charge", lambda _: tools("charge"), next(inputs) * has_changed_input)
+        return await background
 
-    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
-    assert [tools.count(name) for name in ("bad", "charge", "cpu", "end")] == [1, 1, 2, 2]
+    record = finish(run := Run(queue, flow_function), clock)
+    assert tools.count("charge") == 1
+    assert "different input" in record.last_error if has_changed_input else run.result() == ["bad"]
 
 
-@pytest.mark.parametrize("compensates", [False, True])
-def test_producer_handles_a_caught_error_only_with_a_step_of_its_own(queue, compensates):
+@pytest.mark.parametrize("has_later_task", [False, True])
+def test_caught_error_is_handled_by_a_task_that_its_creator_starts_later(queue, has_later_task):
     tools = Tools(a=[Permanent()])
 
     async def flow_function(flow):
@@ -454,17 +396,18 @@ def test_producer_handles_a_caught_error_only_with_a_step_of_its_own(queue, comp
             slots.release()
 
         async with asyncio.TaskGroup() as group:
-            for name in "abcdef":
+            for name in "abc" if has_later_task else "ab":
                 await slots.acquire()
                 group.create_task(consume(name))
-        if errors and compensates:
-            await asyncio.gather(flow.step("undo", int), flow.step("notify", int))
+            await slots.acquire()
+        if has_later_task:
+            await asyncio.gather(tools.chain(flow, "d"))
         if errors:
             raise errors[0]
 
     (run := Run(queue, flow_function)).run()
     run.retry()
-    expected = (JobState.DEAD, [*"abcdef"]) if compensates else (JobState.COMPLETED, [*"aabcdef"])
+    expected = (JobState.DEAD, [*"abcd"]) if has_later_task else (JobState.COMPLETED, [*"aab"])
     assert (run.run().state, sorted(tools)) == expected
 
 
@@ -628,23 +571,8 @@ def test_new_tasks_handle_an_error_that_an_awaited_branch_has_caught(queue, pay,
     assert (run.run().state, tools.count("pay"), tools.count("undo")) == (JobState.DEAD, 1, 1)
 
 
-def test_task_that_is_gathered_with_a_caught_error_is_a_sibling(queue):
-    tools = Tools(pay=[Permanent()])
-
-    async def flow_function(flow):
-        payment = asyncio.create_task(_caught(flow, tools, errors := []))
-        await asyncio.gather(tools.chain(flow, "slow"), _until_done(payment))
-        await asyncio.gather(payment, tools.chain(flow, "other"), tools.chain(flow, "more"))
-        if errors:
-            raise errors[0]
-
-    (run := Run(queue, flow_function)).run()
-    run.retry()
-    assert (run.run().state, tools.count("pay"), tools.count("other")) == (JobState.COMPLETED, 2, 1)
-
-
 @pytest.mark.parametrize("start", [asyncio.gather, asyncio.shield, lambda call: asyncio.gather(asyncio.shield(call))])
-def test_future_that_has_yet_to_be_awaited_passes_on_no_error(queue, start):
+def test_task_receives_the_error_of_one_that_it_has_gathered_without_awaiting(queue, start):
     tools = Tools(pay=[Permanent()])
 
     async def flow_function(flow):
@@ -655,7 +583,7 @@ def test_future_that_has_yet_to_be_awaited_passes_on_no_error(queue, start):
 
     (run := Run(queue, flow_function)).run()
     run.retry()
-    assert (run.run().state, tools.count("pay"), tools.count("other")) == (JobState.COMPLETED, 2, 1)
+    assert (run.run().state, tools.count("pay"), tools.count("other")) == (JobState.DEAD, 1, 1)
 
 
 def test_awaited_gather_passes_on_its_error_although_it_has_another_consumer(queue):
@@ -718,15 +646,12 @@ def test_group_of_handled_errors_names_its_earliest_step(queue):
 
 @pytest.mark.parametrize("has_factory", [False, True])
 def test_new_tasks_in_an_except_block_handle_its_error(queue, has_factory):
-    tools, created = Tools(pay=[Permanent()]), []
+    tools = Tools(pay=[Permanent()])
 
     def factory(loop, coroutine, **options):
-        created.append(coroutine.__name__)
         return asyncio.Task(coroutine, loop=loop, **options)
 
     async def flow_function(flow):
-        # anyio inspects the factory in this way.
-        assert not has_factory or asyncio.get_running_loop().get_task_factory().__code__ is factory.__code__
         try:
             await asyncio.gather(tools.chain(flow, "pay"), tools.chain(flow, "hold"))
         except Permanent:
@@ -742,7 +667,7 @@ def test_new_tasks_in_an_except_block_handle_its_error(queue, has_factory):
         run_due(queue, [task("flow", codec=JSON)(handler)], scope=ACME)
         assert "later steps have handled this error" in run.record.last_error
         run.retry()
-    assert (sorted(tools), created.count("chain")) == (["hold", "notify", "pay", "undo"], 8 * has_factory)  # in 2 runs
+    assert sorted(tools) == ["hold", "notify", "pay", "undo"]
 
 
 def test_retry_runs_a_step_whose_error_gather_returned(queue):
@@ -878,22 +803,18 @@ async def _two_waits(flow):
 
 
 async def _declared(flow):
+    has_begun, has_declared = asyncio.Event(), asyncio.Event()
+
+    async def running():
+        has_begun.set()
+        await has_declared.wait()
+
     async def branch():
-        if flow.added("b"):
-            await flow.step("b", int)
+        await has_begun.wait()
+        has_declared.set()
+        flow.added("b")
 
-    await asyncio.gather(flow.step("a", int), branch())
-
-
-async def _timed_out(flow):
-    async def hang():
-        deadline.reschedule(0)
-        await asyncio.Event().wait()
-
-    with suppress(TimeoutError):
-        async with asyncio.timeout(None) as deadline:
-            await asyncio.gather(flow.step("a", hang), flow.step("b", int))
-    await flow.step("c", int)
+    await asyncio.gather(flow.step("a", running), branch())
 
 
 async def _checkpointed(flow):
@@ -910,7 +831,6 @@ async def _checkpointed(flow):
         (_nested, "a step cannot contain another"),
         (_two_waits, "make each branch a child workflow"),
         (_declared, "call it before the branches begin"),
-        (_timed_out, "put timeouts inside a step"),
         (_checkpointed, "run it in a child task"),
     ],
 )
@@ -920,7 +840,7 @@ def test_invalid_overlap_names_the_remedy(queue, function, remedy):
 
 
 @pytest.mark.parametrize("names", [("read", "read"), ("x", "y")], ids=["alike", "distinct"])
-def test_branches_that_share_a_lock_keep_their_values(queue, clock, caplog, names):
+def test_branches_that_share_a_lock_keep_their_values(queue, clock, names):
     async def flow_function(flow):
         lock = asyncio.Lock()
 
@@ -936,10 +856,10 @@ def test_branches_that_share_a_lock_keep_their_values(queue, clock, caplog, name
         return values
 
     finish(run := Run(queue, flow_function), clock)
-    assert (run.result(), any(step.overlaps for step in run.steps)) == ([["a1", "a2"], ["b1", "b2"]], False)
-    assert ("may exchange the values" in caplog.text) == (names[0] == names[1])
+    assert run.result() == [["a1", "a2"], ["b1", "b2"]]
 
 
+@pytest.mark.usefixtures("short_stall")
 def test_branches_that_took_turns_may_arrive_in_another_order(queue, clock):
     tools, order = Tools(), ["a", "b"]
 
@@ -973,6 +893,7 @@ def test_background_task_finds_its_step_after_the_replay_has_passed_a_wait(queue
     assert (run.result(), tools) == (["a"], ["a", "slow"])
 
 
+@pytest.mark.usefixtures("short_stall")
 def test_new_call_of_a_branch_waits_for_the_steps_that_ran_before_it(queue, clock):
     tools, is_replay = Tools(late=[ConnectionError()]), False
 
@@ -1006,6 +927,7 @@ def test_new_call_of_a_branch_waits_for_the_steps_that_ran_before_it(queue, cloc
 
 
 @pytest.mark.parametrize("waits_for", ["signal", "children"])
+@pytest.mark.usefixtures("short_stall")
 def test_sibling_may_go_on_while_a_branch_has_yet_to_resume_its_wait(queue, clock, waits_for):
     tools, echo, resumed = Tools(), task("echo", codec=JSON, keeps_result=True)(lambda job: 7), []
 
@@ -1046,29 +968,7 @@ def test_sibling_may_go_on_while_a_branch_has_yet_to_resume_its_wait(queue, cloc
     assert [step.name for step in run.steps] == ["call", "call", "go", "call", "pause"]
 
 
-def test_changed_argument_is_a_new_call_until_the_workflow_has_gone_past_it(queue, clock, caplog):
-    tools, names = Tools(stop=[ConnectionError()]), ["a", "b"]
-
-    async def flow_function(flow):
-        await asyncio.gather(*(tools.chain(flow, name) for name in names))
-        await tools.chain(flow, "stop")
-        await flow.wait("go")
-
-    run = Run(queue, flow_function)
-    run.run()
-    names[1] = "c"
-    clock.advance(60)
-    with caplog.at_level(logging.WARNING):
-        run.run()
-    assert (tools, "no call has taken the overlapping step 2 ('call')" in caplog.text) == (
-        ["a", "b", "stop", "c", "stop"],
-        True,
-    )
-    names[1] = "d"
-    run.signal("go")
-    assert ("StepMismatch" in run.run().last_error, "d" in tools) == (True, False)
-
-
+@pytest.mark.usefixtures("short_stall")
 def test_changed_code_after_a_handled_error_is_a_mismatch(queue, clock):
     tools, names = Tools(a=[KeyError()]), ["a", "b"]
 

@@ -146,6 +146,7 @@ def test_interruptions_change_nothing(rng, mishaps):
     assert [each.replace("begins", "ends") for each in items[::2]] == items[1::2], "the output of steps is mixed"
 
 
+@pytest.mark.quick
 def test_replay_mode_accepts_deterministic_branches(rng):
     program = generate(rng, count())
     checked = Execution(program, rng)

@@ -1,6 +1,6 @@
 """A random workflow has the same result, effects and output however often, and in whichever process, it is resumed.
 
-Set TELHA_REPLAY_COMMIT to run the first test on another commit. It fails on fd8212e4, which is release 0.2.0.
+Set TELHA_REPLAY_COMMIT to run the first test on another commit.
 """
 
 import os
@@ -14,8 +14,6 @@ from tests.selection import scaled
 from tests.workflows.program_driver import finish, worker_process
 from tests.workflows.program_worker import Run, app, take_turn
 from tests.workflows.programs import generate
-
-pytestmark = pytest.mark.matrix(keep=["0", "1"])  # one sync and one async program
 
 
 @pytest.fixture(scope="module")

@@ -12,6 +12,8 @@ from telha_queue.workflows import Step, history, retry_from
 from telha_queue.workflows.steps import encode_step
 from tests.workflows.harness import ACME, Calls, Run, crash
 
+pytestmark = pytest.mark.quick
+
 
 def resume(run, clock):
     clock.advance(3600)

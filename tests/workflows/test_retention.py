@@ -12,6 +12,8 @@ from telha_queue.workflows import retention
 from telha_queue.workflows.control import deliver, wake
 from tests.workflows.harness import ACME, Run
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture(autouse=True)
 def eager_sweeps(monkeypatch):

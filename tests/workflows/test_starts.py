@@ -37,6 +37,7 @@ def test_job_is_enqueued_once_and_survives_its_workflow(queue, monkeypatch, spec
     assert [(run.result(), JobState.PENDING)] == [(str(job.job_id), job.state) for job in queue.list(kinds="mail")]
 
 
+@pytest.mark.quick
 def test_full_backlog_suspends_and_a_conflict_is_raised(queue, clock):
     def flow_function(flow):
         try:
@@ -75,6 +76,7 @@ def test_deferred_job_runs_once_after_any_ending(make_queue, clock, ending):
     assert seen == [JobState.COMPLETED if ending == "completion" else JobState.DEAD]
 
 
+@pytest.mark.quick
 def test_recovery_leaves_the_holder_of_a_unique_key_alone(queue, clock, monkeypatch):
     unique = Unique("key", on_conflict="coalesce")
     queue.enqueue(ACME, "mail", unique=unique)
@@ -87,6 +89,7 @@ def test_recovery_leaves_the_holder_of_a_unique_key_alone(queue, clock, monkeypa
     assert (run.result(), queue.get(ACME, holder).payload) == (str(holder), b"newer")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     "options",
     [
@@ -129,7 +132,7 @@ def test_retry_cannot_pass_a_defer_even_if_its_job_has_not_run(queue, is_cancell
         queue.operate_many("cancel", queue.list(ACME, kinds="mail"))
     queue.cancel(ACME, run.job_id)
     run.retry()
-    assert f"retry from step 1 or earlier on child {run.job_id}, then retry its parent" in run.run().last_error
+    assert f"retry from step 1 or earlier on child {run.job_id}" in run.run().last_error
 
 
 @pytest.mark.parametrize("restarts", [0, 1])
@@ -153,7 +156,6 @@ def test_retry_waits_for_the_earlier_clean_up(queue, restarts):
     assert (run.result(), calls[restarts:]) == (None, ["reserve", "release"] * 2)
 
 
-@pytest.mark.matrix(keep=["memory"])
 def test_truncated_trail_is_not_an_ending(queue):
     run = Run(queue, lambda flow: flow.defer("mail", MAIL) and flow.wait("go"))
     run.run()

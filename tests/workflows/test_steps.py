@@ -33,6 +33,7 @@ def in_order(calls, *names):
     return lambda flow: [flow.step(name, calls, name) for name in names]
 
 
+@pytest.mark.quick
 def test_retry_skips_the_stored_steps(queue, clock):
     calls = Calls(c=[OSError("down")])
     run = Run(queue, in_order(calls, "a", "b", "c"))
@@ -50,6 +51,7 @@ def test_retry_skips_the_stored_steps(queue, clock):
     assert [(step.value, step.error) for step in run.steps] == [(b'"a"', None), (b'"b"', None), (b'"c"', None)]
 
 
+@pytest.mark.quick
 def test_purge_deletes_the_steps(queue):
     kept, purged = (Run(queue, in_order(Calls(), "a", "b")) for _ in range(2))
     purged.run()
@@ -67,6 +69,7 @@ def test_attempts_and_backoff_count_from_the_last_step(queue, clock):
     assert run.result() == names
 
 
+@pytest.mark.quick
 def test_step_that_keeps_failing_uses_up_the_attempts(queue, clock):
     run = Run(queue, in_order(Calls(b=[OSError()] * 9), "a", "b"), max_attempts=3)
     for _ in range(3):
@@ -292,7 +295,7 @@ def test_changed_code_runs_nothing_until_it_is_corrected(queue, clock):
 
 
 def test_changed_type_is_a_mismatch(queue, clock):
-    run = Run(queue, lambda flow: (flow.step("a", str, "text"), flow.sleep("pause", 1)))
+    run = Run(queue, lambda flow: (flow.step("a", lambda: "text"), flow.sleep("pause", 1)))
     run.run()
     run.function = lambda flow: flow.step("a", wrong_type)
     clock.advance(1)
@@ -330,7 +333,6 @@ def test_retry_from_a_step(queue, step, repeated):
     assert len(queue.data(STEPS_FAMILY).scan()) == 3
 
 
-@pytest.mark.matrix(keep=["rocks"])
 def test_retry_deletes_more_steps_than_fit_in_a_transaction(queue):
     calls = Calls(z=[Permanent()])
     run = Run(queue, in_order(calls, *["a"] * 1100, "z"))

@@ -11,6 +11,8 @@ from telha_queue.workflows import CONTROL_TASKS
 from tests.polling import TIMEOUT_SECS, wait_until
 from tests.workflows.harness import ACME, Calls, Run, workflow_task
 
+pytestmark = pytest.mark.quick
+
 
 def renders(flow):
     flow.gather("all", [JobSpec("render")] * 3)

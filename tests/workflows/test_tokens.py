@@ -70,6 +70,7 @@ def test_endless_workflow_needs_no_further_permission(make_app, monkeypatch):
     check_every_call(make_app("worker", ACME, WORKER), monkeypatch, late_secs=0)  # the server's clock stands still
 
 
+@pytest.mark.quick
 def test_enqueue_only_token_can_signal_but_not_read(run, make_app):
     queue = make_app("producer", ACME, [Permission.ENQUEUE]).queue
     with pytest.raises(PermissionDenied):

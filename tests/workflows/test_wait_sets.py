@@ -3,18 +3,18 @@
 import asyncio
 from collections import Counter
 from contextlib import suppress
-from functools import partial
 from random import Random
 
 import pytest
 
-from telha_queue import JobState, worker
-from telha_queue.testing import run_due
-from telha_queue.workflows import history, run_workflow_async
+from telha_queue import JobState
+from telha_queue.workflows import history
 from tests.seed import SEED
 from tests.selection import scaled
-from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns, workflow_task
+from tests.workflows.harness import Calls, Run, finish, pass_turns
 from tests.workflows.item_steps import ItemSteps
+
+pytestmark = pytest.mark.quick
 
 
 class Batches(ItemSteps):
@@ -75,10 +75,6 @@ async def order_of(tasks):
     return [task.result() for task in done]
 
 
-def stored_keys(run):
-    return sorted(key for step in run.steps for key, _ in step.task_hashes)
-
-
 @pytest.mark.usefixtures("any_history")
 def test_order_of_a_large_set_is_stored_with_a_step_that_waits(queue, clock):
     orders = []
@@ -137,8 +133,8 @@ def test_order_outlasts_the_removal_of_the_waiting_step_that_has_stored_it(queue
             flow.removed("approved")
         await flow.sleep("pause", 1)
 
-    finish(run := Run(queue, flow_function), clock)
-    assert (orders, len(stored_keys(run))) == ([orders[0]] * 3, 20)
+    finish(Run(queue, flow_function), clock)
+    assert orders == [orders[0]] * 3
 
 
 def test_tasks_of_another_function_do_not_disturb_the_order(queue, clock):
@@ -183,120 +179,3 @@ def test_pending_wait_of_a_branch_does_not_disturb_the_order(queue, clock):
 
     finish(Run(queue, flow_function), clock)
     assert orders == [orders[0]] * 2
-
-
-def test_wait_before_stored_steps_stores_no_hashes(queue, clock):
-    async def flow_function(flow, wait):
-        await wait(start(flow, range(2)))
-        await flow.step("report", int)
-        await flow.sleep("pause", 1)
-        await flow.step("end", int)
-
-    (run := Run(queue, partial(flow_function, wait=lambda tasks: asyncio.gather(*tasks)))).run()
-    run.function = partial(flow_function, wait=asyncio.wait)
-    assert (finish(run, clock).state, stored_keys(run)) == (JobState.COMPLETED, [])
-
-
-def test_failed_step_that_overlaps_leaves_the_hashes_to_the_next(queue, clock):
-    calls = Calls(a=[LookupError()], b=[LookupError()])
-
-    async def flow_function(flow):
-        await asyncio.wait(start(flow, range(2)))
-        await asyncio.gather(*(flow.step("check", calls, item) for item in "ab"), return_exceptions=True)
-        await flow.step("report", int)
-
-    finish(run := Run(queue, flow_function), clock)
-    assert [step.task_hashes for step in run.steps if step.name == "check"] == [(), ()]
-    assert stored_keys(run) == ["step 0", "step 1"]
-
-
-def test_withdrawn_error_takes_no_hashes_into_the_retry(queue, clock):
-    calls = Calls(check=[LookupError()])
-
-    async def flow_function(flow):
-        lock = asyncio.Lock()
-
-        async def branch(name):
-            async with lock:
-                await flow.step(name, calls, name)
-
-        await asyncio.wait([asyncio.create_task(pass_turns(0)) for _ in range(2)])
-        tasks = [asyncio.create_task(branch(name)) for name in ("check", "audit")]
-        await asyncio.gather(*tasks)
-
-    run = Run(queue, flow_function)
-    assert (run.run().state, stored_keys(run)) == (JobState.PENDING, [])
-    assert (finish(run, clock).state, stored_keys(run)) == (JobState.COMPLETED, ["pass_turns 0", "pass_turns 1"])
-
-
-def test_factory_of_the_application_still_creates_the_tasks(queue, clock):
-    class OwnTask(asyncio.Task):
-        pass
-
-    types = []
-
-    async def flow_function(flow):
-        tasks = start(flow, range(2))
-        types.append({type(task) for task in tasks})
-        await asyncio.wait(tasks)
-        await flow.sleep("pause", 1)
-
-    async def handler(job):
-        if types:  # the first run has stored hashes
-            loop = asyncio.get_running_loop()
-            loop.set_task_factory(lambda loop, coroutine, **options: OwnTask(coroutine, loop=loop, **options))
-        return await run_workflow_async(job, flow_function, {})
-
-    (run := Run(queue, flow_function)).run()
-    clock.advance(3600)
-    run_due(queue, [worker.task("flow", codec=worker.JSON)(handler)], scope=ACME)
-    assert (run.record.state, stored_keys(run), types[1]) == (JobState.COMPLETED, ["step 0", "step 1"], {OwnTask})
-
-
-def test_each_hash_is_stored_once(queue, clock):
-    async def flow_function(flow):
-        tasks = start(flow, range(2))
-        for number in range(2):
-            await asyncio.wait(tasks)
-            await flow.step("report", int, number)
-
-    finish(run := Run(queue, flow_function), clock)
-    assert stored_keys(run) == ["step 0", "step 1"]
-
-
-def test_restart_stores_no_hashes(queue, clock):
-    rounds = []
-
-    async def flow_function(flow):
-        rounds.append(None)
-        if len(rounds) == 1:
-            await asyncio.wait(start(flow, range(2)))
-            await flow.restart(workflow_task(flow_function).spec())
-
-    finish(run := Run(queue, flow_function), clock)
-    assert (run.record.state, stored_keys(run)) == (JobState.COMPLETED, [])
-
-
-@pytest.mark.parametrize("added", [[], [2, 3]])
-def test_tasks_of_a_wait_that_leaves_one_pending_store_no_hashes(queue, clock, added):
-    async def flow_function(flow):
-        has_won = asyncio.Event()
-        slow = [asyncio.create_task(flow.step(name, has_won.wait)) for name in ("slow", "slower")]
-        _, pending = await asyncio.wait([*start(flow, [1]), *slow], return_when=asyncio.FIRST_COMPLETED)
-        has_won.set()
-        await asyncio.wait([*pending, *start(flow, added)])
-        await flow.step("report", int)
-
-    finish(run := Run(queue, flow_function), clock)
-    assert (run.record.state, stored_keys(run)) == (JobState.COMPLETED, [])
-
-
-def test_hashes_that_do_not_fit_cost_the_row_no_other_field(queue):
-    async def flow_function(flow):
-        await asyncio.wait([asyncio.create_task(pass_turns(0)) for _ in range(200)])
-        await flow.step("large", "x".__mul__, queue.config.max_payload_bytes - 1000)
-
-    (run := Run(queue, flow_function)).result()
-    [step] = run.steps
-    assert (step.task_hashes, step.follows_hashes, step.lease) == ((), True, 1)
-    assert step.input

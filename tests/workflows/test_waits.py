@@ -36,6 +36,7 @@ def waits_for_go(flow):
     return flow.wait("go")
 
 
+@pytest.mark.quick
 def test_signal_wakes_a_workflow_that_holds_no_lease(queue):
     run = Run(queue, waits_for_go)
     record = run.run()
@@ -47,6 +48,7 @@ def test_signal_wakes_a_workflow_that_holds_no_lease(queue):
     assert run.result() == {"n": [1]}
 
 
+@pytest.mark.quick
 def test_worker_counts_a_wait_as_a_release(queue, caplog):
     run = Run(queue, waits_for_go)
     with Worker(queue, tasks=[workflow_task(waits_for_go), *CONTROL_TASKS], scope=ACME) as worker:
@@ -57,6 +59,7 @@ def test_worker_counts_a_wait_as_a_release(queue, caplog):
     assert [record.message for record in caplog.records if record.levelno > logging.INFO] == []
 
 
+@pytest.mark.quick
 def test_sleep_keeps_its_deadline_and_needs_no_other_job(queue, clock):
     run = Run(queue, lambda flow: flow.sleep("embargo", 30 * DAY_SECS))
     until = clock() + 30 * DAY_SECS * 1_000_000
@@ -75,6 +78,7 @@ def test_signal_before_the_first_run(queue):
     assert run.result() == 1
 
 
+@pytest.mark.quick
 def test_signal_between_the_last_look_and_the_release(queue, monkeypatch):
     run, look = Run(queue, waits_for_go), waits.oldest_signal
 
@@ -152,10 +156,9 @@ def test_middleware_does_not_see_control_jobs(queue):
     assert kinds == ["flow"]
 
 
-@pytest.mark.parametrize("invalid", [{"by": 1}, {"by": "x" * 1900, "day": "2026-01-02"}])
-def test_invalid_signal_is_discarded_and_can_be_replaced(make_queue, invalid):
-    run = Run(make_queue(max_payload_bytes=2020), lambda flow: flow.wait("review", Review).day.year)
-    run.signal("review", invalid)
+def test_invalid_signal_is_discarded_and_can_be_replaced(queue):
+    run = Run(queue, lambda flow: flow.wait("review", Review).day.year)
+    run.signal("review", {"by": 1})
     record = run.run()
     assert (record.dead_reason, "signal 'review' is invalid" in record.last_error) == ("not_retryable", True)
     run.retry()
@@ -252,6 +255,7 @@ def test_signal_survives_the_crashes_that_other_jobs_cause(make_queue, clock):
     assert run.result() == 1
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("is_reaped", [False, True])
 def test_signal_waits_for_an_earlier_one_whose_worker_has_died(queue, clock, is_reaped):
     run = Run(queue, lambda flow: [flow.wait("go"), flow.wait("go")])

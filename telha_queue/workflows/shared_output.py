@@ -14,7 +14,7 @@ from collections import Counter, deque
 from collections.abc import Sequence
 from zlib import crc32
 
-from telha_queue.worker.output_writer import MAX_OUTPUT_BYTES, OutputWriter
+from telha_queue.tasks.output_writer import MAX_OUTPUT_BYTES, OutputWriter
 
 _CHECKSUM_CHARACTERS = 8
 

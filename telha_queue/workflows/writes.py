@@ -19,29 +19,25 @@ R = TypeVar("R")
 
 
 class Writes:
-    """Only one event loop at a time may use it. A thread of the workflow may run steps in a loop of its own."""
+    """Only the workflow's event loop may use it."""
 
     def __init__(self) -> None:
-        self.pending: deque[tuple[Callable[[], Any], asyncio.Future[Any], Callable[[], None]]] = deque()
+        self.pending: deque[tuple[Callable[[], Any], asyncio.Future[Any]]] = deque()
         """The calls that have not ended. The first is running."""
         self._loop = asyncio.get_running_loop()
         self._running: Future[Any] | None = None
         self._shared_executor = default_executor(self._loop)
         self._own_executor: LoopExecutor | None = None
 
-    def submit(
-        self, blocking: Callable[[], R], after_write: Callable[[], None], *, overlaps: bool
-    ) -> asyncio.Future[R]:
+    def submit(self, blocking: Callable[[], R], *, overlaps: bool) -> asyncio.Future[R]:
         """Call a function after those submitted earlier, even if the returned future is cancelled.
 
-        `after_write` is then called on the caller's loop. Overlapping steps, or threads with their own loops, may fill
-        the workflow's executor, so the run then gets one of its own.
+        Overlapping steps may fill the workflow's executor, so the run then gets one of its own.
         """
-        loop = asyncio.get_running_loop()
-        if overlaps or loop is not self._loop:
+        if overlaps:
             self._shared_executor = None
-        result = loop.create_future()
-        self.pending.append((partial(copy_context().run, blocking), result, after_write))
+        result: asyncio.Future[R] = asyncio.Future(loop=self._loop)
+        self.pending.append((partial(copy_context().run, blocking), result))
         if len(self.pending) == 1:
             self._start()
         return result
@@ -49,21 +45,19 @@ class Writes:
     def _start(self) -> None:
         if (executor := self._shared_executor or self._own_executor) is None:
             executor = self._own_executor = LoopExecutor(0)
-        blocking, result, _ = self.pending[0]
+        blocking, _ = self.pending[0]
         self._running = executor.submit(blocking)
-        self._running.add_done_callback(partial(self._report, result.get_loop(), copy_context()))
+        self._running.add_done_callback(partial(self._report, copy_context()))
 
-    def _report(self, loop: asyncio.AbstractEventLoop, context: Context, write: Future[Any]) -> None:
+    def _report(self, context: Context, write: Future[Any]) -> None:
         """Runs in the executor's thread."""
-        if loop.is_closed():
-            loop = self._loop
-        if not loop.is_closed():
-            loop.call_soon_threadsafe(self._on_ended, write, context=context)
+        if not self._loop.is_closed():
+            self._loop.call_soon_threadsafe(self._on_ended, write, context=context)
 
     def _on_ended(self, write: Future[Any]) -> None:
         if write is not self._running:  # it was abandoned
             return
-        (_, result, after_write), self._running = self.pending.popleft(), None
+        (_, result), self._running = self.pending.popleft(), None
         if not result.cancelled():
             if (error := write.exception()) is None:
                 result.set_result(write.result())
@@ -71,7 +65,6 @@ class Writes:
                 result.set_exception(error)
         if self.pending:
             self._start()
-        after_write()
 
     def abandon(self) -> None:
         """Drop the calls that have not begun, and stop waiting for the one that is running."""

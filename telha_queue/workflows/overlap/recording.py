@@ -1,0 +1,125 @@
+"""Stores the order: gives each new step its caller, and the events that have come before it."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any
+
+from telha_queue.workflows.inputs import Call
+from telha_queue.workflows.overlap.calls import MAIN_ID, FlowCall
+from telha_queue.workflows.overlap.equal_calls import TELL_APART
+from telha_queue.workflows.overlap.stretch import StretchReplay
+from telha_queue.workflows.replay import StepMismatch
+from telha_queue.workflows.steps import FEW_EVENTS, Step, has_input
+
+_EVENT_BYTES = 64
+"""Of `max_payload_bytes`, for each event in a row. One takes at most 11, which leaves room for an error."""
+
+
+class RecordingReplay(StretchReplay):
+    """Any of its methods may block, except `record_event`."""
+
+    caller: FlowCall
+    """The call for which `begin` runs."""
+    assigned: Step | None = None
+    """The stored step of that call, in a stretch."""
+
+    def _find(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
+        caller, step, self.assigned = self.caller, self.assigned, None
+        self._remedies = caller.remedies
+        if step is not None:
+            if step.type != step_type:
+                raise StepMismatch(f"{step_type} {name!r} differs from stored step {step.number}; {TELL_APART}")
+            if not has_input(step, digest):
+                self._check_changed_input(step, digest, call)
+            if step is self.open_step:
+                self.open_step, self._history.has_open_row = None, True
+            self.on_received(step)
+        elif self._ahead:
+            step = super()._find(step_type, name, digest, call)
+            if self._shared is not None:
+                self._shared.forget_repeats()
+        else:
+            step = self._create_for(caller, step_type, digest, call)
+        return step
+
+    def _create_for(self, call: FlowCall, step_type: str, digest: str, arguments: Call | None) -> Step:
+        self._last_number = max(self._last_number, self._highest)
+        if step_type != "step" and self.open_step is not None:
+            raise self._open_step_mismatch(f"reached {step_type} {call.name!r}")
+        if not self.is_in_stretch and not self._resets_attempts:  # such a step has attempts of its own
+            self._resets_attempts = True
+            self.job._write_rows([], resets_attempts=True)
+        if step_type == "step" and self.is_in_stretch:  # it gets its number and its events when it ends
+            return self._create(step_type, call.name, digest, arguments)
+        events = () if step_type == "restart" else self._take_events(FEW_EVENTS)
+        step = self._create(step_type, call.name, digest, arguments)
+        return self._in_order(step, call, events) if self.is_in_stretch or events else step
+
+    def record_event(self, key: int) -> bool:
+        """Store an event with the next step, unless stored steps come after it. Returns whether it will be stored."""
+        if is_new := not (self._ahead or (self.journal.is_strict and self.expected is not None)):
+            self.new_events.append(key)
+        return is_new
+
+    def _in_order(self, step: Step, call: FlowCall, events: tuple[int, ...], **fields: Any) -> Step:
+        if self.is_in_stretch and step.type != "restart":
+            fields.update(overlaps=True, caller=call.caller, alike=call.is_alike, spared=call.is_spared)
+        return step._replace(events=events, **fields)
+
+    def _take_events(self, room: int) -> tuple[int, ...]:
+        """Return the events since the last step. If there are too many for its row, store them in rows of their own."""
+        events, self.new_events = tuple(self.new_events), []
+        if len(events) <= room:
+            return events
+        self._store_apart(events)
+        return ()
+
+    @property
+    def _events_per_row(self) -> int:
+        return max(self.queue.config.max_payload_bytes // _EVENT_BYTES, 1)
+
+    def _store_apart(self, events: tuple[int, ...]) -> None:
+        self.store_errors()
+        for start in range(0, len(events), self._events_per_row):
+            number, now_us = self._last_number + 1, self.queue.now_us()
+            part = events[start : start + self._events_per_row]
+            marker = Step(number, "sleep", "asyncio events", now_us, now_us, overlaps=True, is_marker=True)
+            marker, row = super()._encode(marker, events=part, caller=MAIN_ID)
+            self.job._retrying(partial(self.job._write_rows, [(self.rows.step(number), row)]))
+            self._history.remember(marker, len(row))
+            self._last_number = self._highest = number
+
+    def _encode(self, step: Step, **fields: Any) -> tuple[Step, bytes]:
+        if (self.is_in_stretch or step.overlaps) and step.type != "restart":
+            fields.update(overlaps=True, excludes_0_2=True)
+            if self._shared is not None and step.exception is None:
+                fields["emitted"] = step.emitted + self._shared.checksums
+        if self._history.task_hashes and step.type != "restart":
+            fields["follows_hashes"] = True
+        return super()._encode(step, **fields)
+
+    def open_rows(self, step: Step) -> list[tuple[bytes, bytes]]:
+        """See `Replay.open_rows`. There is one open step, and a waiting step needs it more than a failed one."""
+        return super().open_rows(step) if self.open_step is None else []
+
+    def _withdraw_errors(self, error: Exception) -> None:
+        """Delete the stored errors that the workflow has not handled, so that a retry runs their steps."""
+        if any(step.overlaps and not self.raised.has(each) for step, each in self._failures.held):
+            self.store_errors()  # the step that has handled one had no time to begin
+        withdrawn = []
+        for each in self.raised.to_repeat(error):
+            if (step := self._failures.stored_step(each)) is not None:
+                withdrawn.append(step)
+                self._failures.withdraw(each)
+        if withdrawn:
+            self._has_stored = False  # a test must not replay this run, which would repeat their steps
+            self.delete_rows(self.rows.step(step.number) for step in withdrawn)
+            numbers = {step.number for step in withdrawn}
+            self._last_number = max(self._last_number, self._highest)
+            while self._last_number in numbers:
+                self._last_number -= 1
+            number = self._last_number + 1
+            failed = withdrawn[0]._replace(number=number, ended_at=None, exception=None, events=(), is_marker=False)
+            with self.writing() as tx:
+                self.put_open(tx, failed)

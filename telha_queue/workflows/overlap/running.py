@@ -1,0 +1,288 @@
+"""Runs the new calls of a stretch. Their functions run together, and each step is stored when its turn has come."""
+
+from __future__ import annotations
+
+import asyncio
+from asyncio import sleep  # by name, because users' tests patch `asyncio.sleep`
+from collections import deque
+from collections.abc import Callable, Sequence
+from contextvars import Context
+from functools import partial
+from typing import Any, TypeVar
+
+from telha_queue.tasks import tracing
+from telha_queue.workflows.overlap.branches import Branches
+from telha_queue.workflows.overlap.calls import Branch, Event, FlowCall, Request, awaited_outcome, running_call
+from telha_queue.workflows.overlap.equal_calls import equal_calls
+from telha_queue.workflows.overlap.hooks import BranchTask
+from telha_queue.workflows.overlap.replay import OverlappingReplay
+from telha_queue.workflows.overlap.stretch import ONE_AT_A_TIME, Interrupted
+from telha_queue.workflows.overlap.waiting import Waiting
+from telha_queue.workflows.replay import InvalidStep, Suspended
+from telha_queue.workflows.steps import Step
+from telha_queue.workflows.writes import Writes
+
+R = TypeVar("R")
+
+RUN_HERE = object()
+"""Delivered to a request whose function must run in the caller's task."""
+
+
+class Running:
+    """Only `Turns` calls the async methods, other than `run_in_caller`, and so one at a time."""
+
+    def __init__(self, replay: OverlappingReplay, waiting: Waiting, branches: Branches, writes: Writes) -> None:
+        self._replay, self._waiting, self._branches, self._writes = replay, waiting, branches, writes
+        self._loop = asyncio.get_running_loop()
+        self.functions: set[Request] = set()
+        """The requests whose functions are running."""
+        self.failed: list[Request] = []
+        """Those whose functions have raised. Their errors wait until no function is running."""
+        self.interrupted: deque[Request] = deque()
+        """Those that were cancelled after their steps had begun."""
+        self.cancelled: set[Request] = set()
+        """The running ones whose tasks were cancelled. No step begins until they have ended."""
+        self.is_after_event = False
+        """Whether a new event has begun this turn, and no step has been interrupted since."""
+        self._in_caller: tuple[Request, int] | None = None
+        """The request whose function runs in its caller's task, and that task's `cancelling()` before."""
+
+    def submit(self, blocking: Callable[[], R]) -> asyncio.Future[R]:
+        """Call a function that uses the replay in a thread."""
+        return self._writes.submit(blocking, overlaps=True)
+
+    # Stored steps
+
+    async def deliver_stored(self, request: Request, step: Step | None) -> None:
+        """Give a call its step from the journal, or with None, the next step by position."""
+        if request.call.digest is None:
+            await self._run_method(request, step)
+        elif step is None:
+            self._deliver_step(request, await self.submit(partial(self._begin_step, request)))
+        else:
+            self._replay.on_received(step)
+            self._deliver_step(request, step)
+
+    async def deliver_changed(self, request: Request, step: Step) -> None:
+        """Like `deliver_stored`, for a step with another input. Halts unless the call may have it."""
+        self._replay.check_changed_input(request.call, step)
+        await self.deliver_stored(request, step)
+
+    def _deliver_step(self, request: Request, step: Step) -> None:
+        request.call.stored = step
+        self._waiting.deliver(request, step)
+
+    # Beginning
+
+    async def begin(self, requests: Sequence[Request]) -> None:
+        """Begin the steps of some functions, and then start those."""
+        replay, waiting, begun = self._replay, self._waiting, []
+        is_only_step = len(requests) == 1 and not replay.is_in_step
+        for request in requests:
+            if request in waiting.new:  # it can be cancelled while another step begins
+                if len(waiting.requests[request.call.key]) > 1:
+                    replay.halt(equal_calls(request.call))
+                request.call.is_only_step, begin = is_only_step, partial(self._begin_step, request)
+                await self.submit(begin) if replay.blocks_to_begin else begin()
+                begun.append(request)
+        for request in begun:
+            if request in waiting.new:
+                del waiting.new[request]
+                self._start(request)
+            elif request not in self.interrupted:
+                self.interrupted.append(request)
+
+    def _begin_step(self, request: Request) -> Step:
+        call = self._replay.caller = request.call
+        return request.context.run(self._replay.begin, "step", call.name, call.digest or "", call.arguments)
+
+    def _start(self, request: Request) -> None:
+        """Scoped sessions and anyio's cancel scopes belong to one task, so until steps overlap, it is the caller's."""
+        self.functions.add(request)
+        if not self._replay.has_overlapped and not request.outcome.done():
+            request.function_task = request.task
+            request.outcome.set_result((RUN_HERE, None))
+            return
+        context = request.context.copy()
+        context.run(running_call.set, request.call)
+        task = request.function_task = context.run(self._loop.create_task, _run_function(request))
+        task.add_done_callback(partial(self._on_function_ended, request), context=Context())
+
+    async def run_in_caller(self, request: Request) -> None:
+        """Run a function in the current task. Raises CancelledError if that is cancelled meanwhile."""
+        task, request.outcome = request.task, asyncio.Future(loop=self._loop)
+        self._in_caller, token = (request, cancellations := task.cancelling()), running_call.set(request.call)
+        await _run_function(request)
+        running_call.reset(token)
+        self._in_caller = None
+        if task.cancelling() > cancellations:
+            self.functions.discard(request)
+            self.cancelled.discard(request)
+            self.interrupt(request)
+            error, request.call.error = request.call.error, None  # anyio recognizes its own by the message
+            raise error if isinstance(error, asyncio.CancelledError) else asyncio.CancelledError
+        if _apply_cancellations(task):
+            try:
+                await sleep(0)
+            except asyncio.CancelledError as cancellation:
+                request.cancel_args = cancellation.args
+        self._on_function_ended(request, task)
+
+    def _on_function_ended(self, request: Request, task: asyncio.Task[Any]) -> None:
+        self.functions.discard(request)
+        self.cancelled.discard(request)
+        if request in self._waiting:
+            if task.cancelled():
+                request.call.error = asyncio.CancelledError()
+            if request.call.error is None:
+                self._waiting.ready[request] = None
+            else:
+                self.failed.append(request)
+        self._branches.wake()
+
+    # Cancellation
+
+    def spare(self, request: Request) -> bool:
+        """Return whether a call goes on although its task is cancelled, so that an error does not cut off its step."""
+        call, replay = request.call, self._replay
+        if self._branches.is_closed or replay.job.lost or request.is_overdue or request not in self._waiting:
+            return False
+        if call.is_spared:
+            return True
+        if request in self._waiting.new:
+            call.is_spared = replay.was_spared(call, is_unwinding=self._branches.is_unwinding)
+        elif self._branches.is_unwinding and replay.has_overlapped:
+            call.is_spared = True
+            if request in self.functions and request.function_task is not None:
+                self.cancelled.add(request)
+                watcher = Context().run(self._loop.create_task, self._cancel_when_lost(request))
+                request.function_task.add_done_callback(lambda _: watcher.cancel(), context=Context())
+        return call.is_spared
+
+    def spare_in_caller(self, task: BranchTask) -> bool:
+        """Like `spare`, before a task is cancelled in which a function may be running."""
+        return self._in_caller is not None and self._in_caller[0].task is task and self.spare(self._in_caller[0])
+
+    def stop_sparing(self, branch: Branch) -> None:
+        """Interrupt the spared calls under a timeout that has expired. It cannot cancel them a second time itself."""
+        for request in [each for each in self._waiting if each.call.is_spared and each.branch.descends_from(branch)]:
+            request.is_overdue = True
+            if not _apply_cancellations(request.task):
+                request.task.cancel()
+
+    async def _cancel_when_lost(self, request: Request) -> None:
+        """A `TaskGroup` cancels only once, so it does not pass the job's timeout on."""
+        await self._replay.job.lost
+        request.task.cancel()
+
+    def interrupt(self, request: Request) -> None:
+        """Record that a call has been cancelled, and cancel its function."""
+        self._waiting.remove(request)
+        if request in self.failed:
+            self.failed.remove(request)
+        if request in self.functions and request.function_task is not None:
+            if request.function_task is request.task:  # it was about to begin there
+                self.functions.discard(request)
+            else:
+                self.cancelled.add(request)
+                request.function_task.cancel()
+        if request.call.step is None:
+            request.interruption = self._replay.take_interruption(request.call)
+        else:
+            self.interrupted.append(request)
+            if self.is_after_event:
+                self.is_after_event, request.interruption = False, Interrupted()
+        if request.interruption is not None:  # like an error, a timeout that is not handled must not recur in a retry
+            self._replay.raised.add(request.interruption, request.branch)
+        self._branches.wake()
+
+    @property
+    def is_cancelling_in_caller(self) -> bool:
+        """Whether a function is unwinding in its caller's task. In a replay, that takes no time."""
+        return self._in_caller is not None and self._in_caller[0].task.cancelling() > self._in_caller[1]
+
+    async def drop(self, request: Request) -> None:
+        """Forget the step of an interrupted call."""
+        if request.call.step is not None:
+            await self.submit(partial(self._replay.drop, request.call, request.interruption))
+
+    # Ending
+
+    async def deliver_ready(self, ready: Request | Event) -> None:
+        """Store and deliver the outcome of a function or an event."""
+        replay, waiting = self._replay, self._waiting
+        if isinstance(ready, Event):
+            # If the main task waits for nothing else, no other order is possible.
+            if not self._branches.is_closed and (self._branches.tasks or waiting.requests or len(waiting.events) > 1):
+                self.is_after_event = replay.record_event(ready.key)
+            waiting.fire(ready)
+            return
+        del waiting.ready[ready]
+
+        def store(call: FlowCall, value: Any) -> Step:
+            assert call.end is not None
+            replay.store_errors()
+            return call.end(replay.resume(call), value)
+
+        try:
+            step = await self.submit(partial(ready.context.run, store, ready.call, ready.value))
+        except Suspended:
+            self._wait_for_halt(ready)
+        else:
+            if not self._branches.is_closed:
+                self._deliver_step(ready, step)
+
+    async def deliver_error(self) -> None:
+        """Record and deliver the error of the earliest call. If it is to be retried, the workflow does not see it."""
+        self.failed.remove(request := min(self.failed, key=lambda each: each.order))
+        call, error = request.call, request.call.error
+        self._wait_for_halt(request)
+        if self._branches.is_closed:
+            await self.drop(request)
+        elif isinstance(error, Exception):
+            await self.submit(partial(request.context.run, self._replay.fail_call, call, error))
+            self._replay.raise_if_halted()
+            self._waiting.deliver(request, None, error)
+        elif error is not None:
+            self._replay.abandon(error)
+            self._waiting.deliver(request, None, error)
+
+    def _wait_for_halt(self, request: Request) -> None:
+        """`Turns` raises Suspended in the new calls, once the running steps are stored."""
+        if request in self._waiting:
+            self._waiting.new[request] = None
+
+    # The other methods of the flow
+
+    async def run_method(self, requests: Sequence[Request]) -> None:
+        """Run one of these calls, now that no function is running."""
+        replay, open_step = self._replay, self._replay.open_step
+        if len(waits := [each.call.name for each in requests if each.call.may_wait]) > 1:
+            replay.halt(InvalidStep(f"{waits[1]!r} cannot wait while {waits[0]!r} does; {ONE_AT_A_TIME}"))
+        resumed = [each for each in requests if open_step is not None and each.call.name == open_step.name]
+        await self._run_method((resumed or requests)[0], open_step if resumed else None)
+
+    async def _run_method(self, request: Request, step: Step | None) -> None:
+        replay = self._replay
+        replay.caller, replay.assigned = request.call, step
+        try:
+            value = await self.submit(partial(request.context.run, request.call.run))
+        except Exception as error:  # noqa: BLE001  # the caller raises it
+            self._waiting.deliver(request, None, error)
+        else:
+            self._waiting.deliver(request, value)
+        finally:
+            replay.is_lingering, replay.assigned = False, None
+
+
+def _apply_cancellations(task: asyncio.Task[Any]) -> bool:
+    """Return whether any had been postponed. Groups and timeouts rely on `cancelling` to count them."""
+    return isinstance(task, BranchTask) and task.apply_cancellations()
+
+
+async def _run_function(request: Request) -> None:
+    async def in_span() -> Any:
+        with tracing.use_span(request.call.span):
+            return await request.call.run()
+
+    request.value, request.call.error = await awaited_outcome(in_span)

@@ -1,0 +1,67 @@
+"""The calls and events of one run that wait for their turn."""
+
+from __future__ import annotations
+
+from collections import OrderedDict
+from collections.abc import Hashable, Iterator
+from typing import Any
+
+from telha_queue.workflows.overlap.calls import Event, Request
+
+
+class Waiting:
+    """Only the workflow's event loop may use it."""
+
+    def __init__(self) -> None:
+        self.requests: dict[Hashable, list[Request]] = {}
+        """By `FlowCall.key`."""
+        self.events: dict[int, Event] = {}
+        self.new: OrderedDict[Request, None] = OrderedDict()
+        """The requests whose steps have not begun."""
+        self.ready: OrderedDict[Request | Event, None] = OrderedDict()
+        """The requests whose functions have returned, and the events that are due, oldest first."""
+
+    def __bool__(self) -> bool:
+        return bool(self.requests or self.events)
+
+    def __iter__(self) -> Iterator[Request]:
+        return (each for requests in self.requests.values() for each in requests)
+
+    def __contains__(self, request: Request) -> bool:
+        return request in self.requests.get(request.call.key, ())
+
+    def add(self, request: Request) -> None:
+        """Add a call that the workflow has just made."""
+        self.requests.setdefault(request.call.key, []).append(request)
+        self.new[request] = None
+
+    def remove(self, request: Request) -> None:
+        """Remove a request, if it is present."""
+        self.new.pop(request, None)
+        self.ready.pop(request, None)
+        if request in (requests := self.requests.get(key := request.call.key, [])):
+            requests.remove(request)
+            if not requests:
+                del self.requests[key]
+
+    def deliver(self, request: Request, value: Any, error: BaseException | None = None) -> None:
+        """Begin a turn by ending a call."""
+        self.remove(request)
+        if not request.outcome.done():
+            request.outcome.set_result((value, error))
+        request.branch.wake_ups = 0
+        request.value = request.call.error = None
+
+    def thread_of(self, branch_id: int) -> Event | None:
+        """Return a thread that a branch has started, and whose end it has not received."""
+        return next((each for each in self.events.values() if each.starter == branch_id and not each.is_timer), None)
+
+    def forget(self, event: Event) -> None:
+        """Remove an event, if it is present."""
+        self.events.pop(event.key, None)
+        self.ready.pop(event, None)
+
+    def fire(self, event: Event) -> None:
+        """Begin a turn with an event."""
+        self.forget(event)
+        event.fire()

@@ -1,0 +1,114 @@
+"""A step whose input has changed raises StepMismatch, unless the change is declared or is that of a class."""
+
+from dataclasses import asdict, make_dataclass
+
+import pytest
+from pydantic import create_model
+
+from telha_queue import JobState
+from telha_queue.worker import JSON, task
+from telha_queue.workflows import replay
+from tests.workflows.harness import Calls, Run, child
+
+pytestmark = pytest.mark.quick
+
+echo = task("echo", codec=JSON, keeps_result=True)(lambda job, name: name)
+
+
+def charging(function, *arguments, changed=None):
+    def workflow(flow):
+        if changed:
+            flow.changed(changed)
+        values = [flow.step("charge", function, each) for each in arguments]
+        flow.sleep("settle", 1)
+        return values
+
+    return workflow
+
+
+def deploy(run, clock, function):
+    run.run()
+    run.function = function
+    clock.advance(3600)
+    return run.run()
+
+
+def test_changed_argument_runs_nothing_until_it_is_declared(queue, clock, caplog):
+    calls = Calls()
+    run = Run(queue, charging(calls, "ann"))
+    error = deploy(run, clock, charging(calls, "bob", changed="another step")).last_error
+    assert error.startswith("StepMismatch")
+    assert "flow.changed('charge')" in error
+    assert "inside the step's function" in error
+    caplog.clear()
+    deploy(run, clock, charging(calls, "bob", changed="charge"))
+    assert run.result() == calls == ["ann"]
+    assert "different input" not in caplog.text
+
+
+def test_changed_argument_of_an_async_workflow(queue, clock):
+    customers, is_declared = ["ann"], []
+
+    async def workflow(flow):
+        if is_declared:
+            flow.changed("charge")
+        receipt = await flow.step("charge", str, customers[-1])
+        await flow.sleep("settle", 1)
+        return receipt
+
+    (run := Run(queue, workflow)).run()
+    customers.append("bob")
+    assert "flow.changed('charge')" in deploy(run, clock, workflow).last_error
+    is_declared.append(True)
+    deploy(run, clock, workflow)
+    assert run.result() == "ann"
+
+
+def test_declared_change_does_not_let_calls_exchange_values(queue, clock):
+    run = Run(queue, charging(str, "a", "b"))
+    assert "in another order" in deploy(run, clock, charging(str, "b", "a", changed="charge")).last_error
+
+
+def model(**fields):
+    return create_model("Order", **{name: (str, value) for name, value in fields.items()})()
+
+
+def data(**fields):
+    return make_dataclass("Order", fields)(**fields)
+
+
+@pytest.mark.parametrize("order", [model, data])
+@pytest.mark.parametrize("wrap", [lambda each: each, lambda each: {"all": [each] * 2000}], ids=["plain", "sampled"])
+@pytest.mark.parametrize(
+    ("after", "is_safe"),
+    [({"a": "1"}, True), ({"a": "1", "b": "2", "c": "3"}, True), ({"a": "1", "b": "other"}, False)],
+    ids=["removed", "added", "value"],
+)
+def test_only_a_change_of_fields_is_safe(queue, clock, order, wrap, after, is_safe):
+    run = Run(queue, charging(bool, wrap(order(a="1", b="2"))))
+    assert (deploy(run, clock, charging(bool, wrap(order(**after)))).state is JobState.COMPLETED) == is_safe
+
+
+def test_model_in_place_of_none_is_a_change(queue, clock):
+    assert "StepMismatch" in deploy(Run(queue, charging(bool, None)), clock, charging(bool, data(a="1"))).last_error
+
+
+def test_step_without_layouts_keeps_its_value(queue, clock, monkeypatch):
+    monkeypatch.setattr(replay, "layouts_of", lambda call: None)  # as 0.7.0 stores it
+    deploy(run := Run(queue, charging(str, "ann")), clock, charging(str, "bob"))
+    assert run.result() == ["ann"]
+
+
+@pytest.mark.parametrize("method", ["gather", "first", "start"])
+@pytest.mark.parametrize(("after", "is_safe"), [({"a": "1", "b": "2"}, True), ({"a": "other"}, False)])
+def test_changed_spec_is_a_mismatch(queue, clock, method, after, is_safe):
+    def enqueueing(order):
+        def workflow(flow):
+            spec = child(echo, asdict(order))
+            getattr(flow, method)("page", spec if method == "start" else [spec])
+            flow.sleep("settle", 1)
+
+        return workflow
+
+    job = deploy(Run(queue, enqueueing(data(a="1")), echo), clock, enqueueing(data(**after)))
+    assert (job.state is JobState.COMPLETED) == is_safe

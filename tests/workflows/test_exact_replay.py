@@ -1,0 +1,545 @@
+"""A replay does what the first run did, whatever the workflow does with asyncio."""
+
+import asyncio
+import gc
+import json
+from contextlib import suppress
+from contextvars import Context
+from dataclasses import dataclass
+from random import Random
+
+import anyio
+import pytest
+
+from telha_queue import App, JobState, Queue, QueueConfig
+from telha_queue.data import STEPS_FAMILY
+from telha_queue.engines.memory import MemoryEngine
+from telha_queue.model.workflow_rows import Rows, step_fields
+from telha_queue.workflows import read_steps
+from telha_queue.workflows.overlap import stored
+from telha_queue.workflows.steps import encode_step
+from tests.seed import SEED
+from tests.selection import scaled
+from tests.workflows.asyncio_programs import Flaky, PlainFlow, Program, generate
+from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns
+
+pytestmark = pytest.mark.quick
+
+
+@pytest.fixture
+def never_stalls(monkeypatch):
+    """A replay that waits for a call that does not come makes the test time out."""
+    monkeypatch.setattr(stored, "STALL_SECS", 3600)
+
+
+@pytest.fixture(params=["asyncio", "task factory", "uvloop"])
+def loop_kind(request, monkeypatch):
+    def with_factory():
+        loop = new_event_loop()
+        loop.set_task_factory(lambda loop, coroutine, **options: asyncio.Task(coroutine, loop=loop, **options))
+        return loop
+
+    new_event_loop = asyncio.new_event_loop
+    if request.param == "task factory":
+        monkeypatch.setattr(asyncio, "new_event_loop", with_factory)
+    elif request.param == "uvloop":
+        monkeypatch.setattr(asyncio, "new_event_loop", pytest.importorskip("uvloop").new_event_loop)
+
+
+@pytest.mark.parametrize("number", range(scaled(50)))
+@pytest.mark.usefixtures("never_stalls", "loop_kind")
+def test_random_program_survives_errors_and_crashes(number):
+    rng, app = Random(f"{SEED} {number}"), App("unused")
+    root, crashes = generate(rng), {rng.randint(2, 14) for _ in range(2)}
+    ran, failed, repeated, programs = [], set(), [], []
+
+    @app.workflow(max_attempts=50)
+    async def workflow(flow) -> list[str]:
+        job = flow.job
+        steps = read_steps(job.queue, job.scope, job.job_id)
+        labels = {json.loads(step.value)[0] for step in steps if step.value}
+
+        def disturb(label, kind):
+            ran.append(label)
+            if label in labels:
+                repeated.append(label)
+            if len(ran) in crashes:
+                with suppress(Exception):  # the lease may have ended already
+                    job.queue.reclaim(job.record)
+            if kind in ("transient", "flaky") and label not in failed:
+                failed.add(label)
+                raise ConnectionError if kind == "transient" else Flaky
+
+        programs.append(program := Program(flow, rng, disturb))
+        results = await program.run(root)
+        await flow.sleep("pause", 1)
+        return results
+
+    async def without_queue():
+        return await Program(PlainFlow(), rng).run(root)
+
+    with app.testing():
+        result = (handle := workflow.enqueue()).result(10**8)
+        details = [event.detail or "" for event in handle.record().events]
+    assert (repeated, [each for program in programs for each in program.wrong_values]) == ([], []), root
+    assert not [each for each in details if "StepMismatch" in each], root
+    assert result == asyncio.run(without_queue()), root
+
+
+async def after(turns, value):
+    await pass_turns(turns)
+    return value
+
+
+def observed(queue, clock, body, **options):
+    """Return what `body` has returned in the first run and in a replay. It receives whether it is the replay."""
+    seen = []
+
+    async def flow_function(flow):
+        seen.append(await body(flow, bool(seen)))
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function, max_attempts=1, **options), clock)
+    assert record.state is JobState.COMPLETED, record.last_error
+    return seen
+
+
+@pytest.mark.usefixtures("never_stalls", "loop_kind")
+class TestHooks:
+    """Each test fails on a Python or a loop on which one hook has stopped working."""
+
+    def test_call_soon_lets_a_turn_end_before_the_next_outcome(self, queue, clock):
+        async def body(flow, _is_replay):
+            log = []
+
+            async def branch(name):
+                await flow.step(name, after, 0, 0)
+                for _ in range(20):
+                    await pass_turns(1)
+                    log.append(name)
+
+            await asyncio.gather(branch("a"), branch("b"))
+            return log
+
+        assert observed(queue, clock, body) == [["a"] * 20 + ["b"] * 20] * 2
+
+    @pytest.mark.parametrize("timer", ["call_later", "call_at", "time"])
+    def test_stored_timer_fires_without_waiting(self, queue, clock, timer):
+        calls = Calls()
+
+        async def hang():
+            calls("hang")
+            await asyncio.Event().wait()
+
+        async def body(flow, is_replay):
+            secs = 3600 if is_replay else 0.05
+            if timer == "call_later":
+                await asyncio.wait([task := asyncio.create_task(flow.step("hang", hang))], timeout=secs)
+                task.cancel()
+            elif timer == "call_at":
+                with suppress(TimeoutError):
+                    async with asyncio.timeout(secs):
+                        await flow.step("hang", hang)
+            else:
+                with anyio.move_on_after(secs):  # its callback checks the clock
+                    await flow.step("hang", hang)
+            return await flow.step("fallback", calls, "fallback")
+
+        assert observed(queue, clock, body) == ["fallback"] * 2
+        assert calls == ["hang", "fallback"]
+
+    def test_run_in_executor_ends_in_the_stored_order(self, queue, clock):
+        async def body(_flow, is_replay):
+            loop, order, ended = asyncio.get_running_loop(), [], {name: asyncio.Event() for name in "ab"}
+            first, second = "ba" if is_replay else "ab"
+
+            def work(name):
+                if name == second:
+                    asyncio.run_coroutine_threadsafe(ended[first].wait(), loop).result()
+                    asyncio.run_coroutine_threadsafe(pass_turns(50), loop).result()
+                loop.call_soon_threadsafe(ended[name].set)
+
+            async def branch(name):
+                await loop.run_in_executor(None, work, name)
+                order.append(name)
+
+            await asyncio.gather(*map(branch, "ab"))
+            return order
+
+        first_run, replay = observed(queue, clock, body)
+        assert first_run == replay
+
+    @pytest.mark.parametrize("wrap", [lambda task: task, asyncio.shield], ids=["create_task", "create_future"])
+    def test_set_has_the_same_order(self, queue, clock, wrap):
+        kept = []  # gives the replay other addresses
+
+        async def body(flow, _is_replay):
+            futures = [wrap(asyncio.create_task(flow.step("echo", after, 0, item))) for item in range(30)]
+            kept.append(futures)
+            return [each.result() for each in (await asyncio.wait(futures))[0]]
+
+        first_run, replay = observed(queue, clock, body)
+        assert first_run == replay
+
+    def test_wait_returns_futures_in_the_order_given(self, queue, clock):
+        async def body(flow, _is_replay):
+            futures = [asyncio.gather(flow.step("echo", after, 0, item)) for item in range(30)]
+            return [each.result()[0] for each in (await asyncio.wait(futures))[0]]
+
+        assert observed(queue, clock, body) == [[*range(30)]] * 2
+
+    def test_as_completed_starts_coroutines_in_the_order_given(self, queue, clock):
+        async def body(_flow, _is_replay):
+            return [await each for each in asyncio.as_completed([after(0, item) for item in range(30)])]
+
+        assert observed(queue, clock, body) == [[*range(30)]] * 2
+
+    def test_loop_is_restored_and_steps_use_it_as_usual(self, queue):
+        async def inside_step():
+            loop = asyncio.get_running_loop()
+            task, future = asyncio.create_task(after(0, 0)), loop.create_future()
+            await task
+            return type(task) is asyncio.Task and type(future) is asyncio.Future
+
+        loops = []
+
+        async def flow_function(flow):
+            loops.append(asyncio.get_running_loop())
+            return await asyncio.gather(flow.step("a", inside_step), flow.step("b", inside_step))
+
+        assert Run(queue, flow_function).result() == [True, True]
+        assert not vars(loops[0]).keys() & {"call_soon", "call_at", "create_task", "time"}
+
+
+async def outside_io(turns):
+    """Waits for a task that is not the workflow's, as a library does for a socket."""
+    await Context().run(asyncio.create_task, pass_turns(turns))
+
+
+@pytest.mark.usefixtures("never_stalls")
+def test_tasks_end_in_the_stored_order_although_io_delays_them(queue, clock):
+    async def body(flow, is_replay):
+        async def fetch(item):
+            await flow.step("fetch", after, 0, item)
+            await outside_io(300 * (2 - item if is_replay else item) + 50)
+            return item
+
+        arrivals = asyncio.as_completed([asyncio.create_task(fetch(item)) for item in range(3)])
+        items = [await arrival for arrival in arrivals]
+        return [(item, await flow.step("save", lambda item=item: item)) for item in items]
+
+    first_run, replay = observed(queue, clock, body)
+    assert first_run == replay
+
+
+@pytest.mark.parametrize("argument", ["item", "none", "position"])
+def test_order_that_io_has_changed_gives_the_right_values_or_a_mismatch(queue, clock, monkeypatch, argument):
+    monkeypatch.setattr(stored, "STALL_SECS", 0.01)
+    items, calls = ["a", "b"], Calls()
+
+    async def flow_function(flow):
+        lock, values, has_lock = asyncio.Lock(), {}, asyncio.Event()
+
+        async def branch(item):
+            if item != items[0]:
+                await has_lock.wait()
+            async with lock:
+                has_lock.set()
+                arguments = {"item": [item], "none": [], "position": [item, len(values)]}[argument]
+                values[item] = await flow.step("save", lambda *_: calls(item), *arguments)
+
+        await asyncio.gather(*map(branch, "ab"))
+        items[0] = "b"
+        await flow.sleep("pause", 1)
+        return values
+
+    record = finish(run := Run(queue, flow_function, max_attempts=1), clock)
+    assert calls == ["a", "b"]
+    if argument == "position":
+        assert "StepMismatch" in record.last_error
+    else:
+        assert run.result() == {"a": "a", "b": "b"}
+
+
+@pytest.mark.usefixtures("never_stalls")
+def test_queue_that_io_has_reordered_does_not_exchange_items(queue, clock):
+    runs, received = [], []
+
+    async def flow_function(flow):
+        runs.append(None)
+        items, has_put = asyncio.Queue(), asyncio.Event()
+
+        async def produce(item):
+            if item != ("a" if len(runs) == 1 else "b"):
+                await has_put.wait()  # as slower I/O would
+            items.put_nowait(item)
+            has_put.set()
+
+        producers = asyncio.gather(*map(produce, "ab"))
+        for _ in range(2):
+            item = await items.get()
+            received.append((item, await flow.step("save", lambda item: item, item)))
+        await flow.sleep("pause", 1)
+        await producers
+
+    record = finish(Run(queue, flow_function, max_attempts=1), clock)
+    assert "StepMismatch" in record.last_error
+    assert received == [("a", "a"), ("b", "b")]
+
+
+def test_lambda_may_capture_a_client_that_its_step_changes(queue, clock):
+    @dataclass
+    class Client:
+        token: str = ""
+
+        def get(self) -> int:
+            self.token = "signed in"
+            return 1
+
+    async def flow_function(flow):
+        await asyncio.create_task(pass_turns(1))
+        client, values = Client(), []
+        for _ in range(2):
+            values += [await flow.step("get", lambda: client.get()) for _ in range(2)]
+            await flow.sleep("pause", 1)
+        return values
+
+    finish(run := Run(queue, flow_function, max_attempts=1), clock)
+    assert run.result() == [1] * 4
+
+
+def test_lambda_may_capture_what_differs_between_runs(queue, clock):
+    runs = []
+
+    async def flow_function(flow):
+        runs.append(None)
+        await asyncio.create_task(pass_turns(1))
+        values, token = [], min(len(runs), 2)
+        for _ in range(3):
+            values.append(await flow.step("poll", lambda: token))
+            await flow.sleep("pause", 1)
+        return values
+
+    finish(run := Run(queue, flow_function, max_attempts=1), clock)
+    assert run.result() == [1, 2, 2]
+
+
+def test_lambda_may_capture_a_cache_that_its_step_fills(queue, clock):
+    cache = {}
+
+    async def body(flow, _is_replay):
+        await asyncio.create_task(pass_turns(1))
+        return [await flow.step("load", lambda: cache.setdefault("key", 1)) for _ in range(2)]
+
+    assert observed(queue, clock, body) == [[1, 1]] * 2
+
+
+def test_retry_does_not_give_a_failed_call_the_value_of_an_equal_one(queue, clock):
+    calls = Calls(a=[Flaky()])
+
+    async def flow_function(flow):
+        lock = asyncio.Lock()
+
+        async def branch(item):
+            async with lock:
+                return await flow.step("save", lambda: calls(item))
+
+        await asyncio.wait(tasks := [asyncio.create_task(branch(item)) for item in "ab"])
+        return [task.result() for task in tasks]
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), calls) == (["a", "b"], ["a", "b", "a"])
+
+
+@pytest.mark.parametrize("gap", ["before", "after"])
+@pytest.mark.parametrize("delay", ["stored thread", "new thread"])
+@pytest.mark.usefixtures("never_stalls")
+def test_retry_of_a_failed_step_keeps_the_order_of_the_others(queue, clock, gap, delay):
+    calls, runs = Calls(check=[Flaky()]), []
+
+    async def flow_function(flow):
+        runs.append(order := [])
+        loop, has_first = asyncio.get_running_loop(), asyncio.Event()
+
+        async def branch(item):
+            if item == "a" and (len(runs) > 1 or delay == "stored thread"):
+                await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(200), loop).result())
+            if item == "b" and len(runs) == 1:
+                await has_first.wait()
+            order.append(await flow.step("fetch", calls, item))
+            has_first.set()
+
+        async def start_check():
+            await asyncio.wait([task := asyncio.create_task(flow.step("check", calls, "check"))])
+            return task
+
+        if gap == "before":
+            check = await start_check()
+        await asyncio.gather(branch("a"), branch("b"))
+        if gap == "after":
+            check = await start_check()
+        await flow.step("report", calls, "report")
+        await check
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, runs) == (JobState.COMPLETED, [["a", "b"]] * 2), record.last_error
+
+
+@pytest.mark.usefixtures("never_stalls")
+def test_values_that_the_previous_release_replayed_are_returned_at_once(queue, clock):
+    """It stored "b" and then "a", but its next run received "a" first, and stored "report" for that order."""
+    calls, reports = Calls(c=[ConnectionError()]), []
+
+    async def flow_function(flow):
+        order = []
+
+        async def branch(item):
+            order.append(await flow.step("fetch", calls, item))
+
+        await asyncio.gather(*map(branch, "abc"))
+        await asyncio.gather(flow.step("report", reports.append, order))
+        await flow.sleep("pause", 1)
+
+    finish(run := Run(queue, flow_function), clock, runs=2)
+    first, second, *others = run.steps
+    for number, step in enumerate([second, first, *others[:-1]], 1):
+        row = encode_step(step._replace(number=number, caller=0, events=(), layouts=None))
+        with queue.transaction() as tx:
+            tx.put(STEPS_FAMILY, Rows(queue, ACME, run.job_id).step(number), row)
+    record = finish(run, clock)
+    assert (record.state, reports) == (JobState.COMPLETED, [["a", "b", "c"]]), record.last_error
+
+
+def test_collecting_a_failed_task_of_another_run_handles_no_error(queue, clock):
+    """Its finalizer runs in the context of whichever task is current, and must leave nothing there."""
+    calls, unread = Calls(pay=[Flaky()]), []
+
+    async def fail():
+        raise LookupError
+
+    async def earlier(_flow):
+        unread.append(asyncio.create_task(fail()))
+        await asyncio.wait(unread)
+
+    async def flow_function(flow):
+        unread.clear()
+        gc.collect()
+
+        async def sibling():
+            for item in "abc":
+                await flow.step("fetch", calls, item)
+
+        payment = asyncio.gather(flow.step("pay", calls, "pay"))  # reads the error as soon as it is raised
+        error, _ = await asyncio.gather(payment, sibling(), return_exceptions=True)
+        if isinstance(error, Flaky):
+            raise error
+
+    Run(queue, earlier).result()
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, calls.count("pay")) == (JobState.COMPLETED, 2), record.last_error
+
+
+@pytest.mark.parametrize("is_declared", [False, True])
+@pytest.mark.usefixtures("never_stalls")
+def test_changed_argument_of_an_overlapping_step(queue, clock, is_declared):
+    calls, items = Calls(), ["a", "b"]
+
+    async def flow_function(flow):
+        if is_declared:
+            flow.changed("call")
+        values = await asyncio.gather(*(flow.step("call", calls, item) for item in items))
+        items[1] = "c"
+        await flow.sleep("pause", 1)
+        return values
+
+    record = finish(run := Run(queue, flow_function, max_attempts=1), clock)
+    assert calls == ["a", "b"]
+    assert run.result() == ["a", "b"] if is_declared else "flow.changed('call')" in record.last_error
+
+
+@pytest.mark.usefixtures("never_stalls")
+def test_timeout_that_is_not_caught_is_retried_with_its_full_time(queue, clock):
+    runs = []
+
+    async def quote():
+        if len(runs) == 1:
+            await asyncio.Event().wait()
+        return "live"
+
+    async def flow_function(flow):
+        runs.append(None)
+
+        async def timed():
+            async with asyncio.timeout(0.01 if len(runs) == 1 else 3600):
+                return await flow.step("quote", quote)
+
+        await asyncio.wait([task := asyncio.create_task(timed())])
+        await flow.sleep("unrelated", 1)  # the run that fails has only replayed the timeout
+        return await task
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), len(runs)) == ("live", 3)
+
+
+@pytest.mark.parametrize("way", ["timeout", "wait_for"])
+@pytest.mark.usefixtures("never_stalls")
+def test_timeout_interrupts_a_step_that_a_failed_group_has_spared(queue, clock, way):
+    async def body(flow, is_replay):
+        async def timed():
+            step = flow.step("hang", asyncio.Event().wait)
+            if way == "wait_for":
+                await asyncio.wait_for(step, 3600 if is_replay else 0.1)
+            async with asyncio.timeout(3600 if is_replay else 0.1):
+                await step
+
+        async def fail():
+            await flow.step("check", int)
+            raise LookupError
+
+        try:
+            async with asyncio.TaskGroup() as group:
+                group.create_task(timed())
+                group.create_task(fail())
+        except ExceptionGroup as errors:
+            return [*map(type, errors.exceptions)]
+
+    first_run, replay = observed(queue, clock, body)
+    assert first_run == replay
+
+
+@pytest.mark.parametrize("last", ["large value", "wait"])
+@pytest.mark.usefixtures("never_stalls")
+def test_events_that_do_not_fit_get_rows_of_their_own(clock, last):
+    seen = []
+
+    async def flow_function(flow):
+        ticks = []
+
+        async def tick(name):
+            for _ in range(60):
+                await asyncio.sleep(3600 if seen else 1e-6)  # sleep: only stored timers can end the replay
+                ticks.append(name)
+
+        await asyncio.gather(tick("a"), tick("b"))
+        if last == "large value":
+            await asyncio.gather(flow.step("large", lambda: "x" * 3900))
+        seen.append(ticks)
+        await flow.sleep("pause", 1)
+
+    config = QueueConfig(max_payload_bytes=4096)
+    with Queue(MemoryEngine(config), config, clock) as queue:
+        record = finish(run := Run(queue, flow_function, max_attempts=1), clock)
+        assert record.state is JobState.COMPLETED, record.last_error
+        assert sum(len(step.events) for step in run.steps if step.is_marker) == 120
+    assert seen[0] == seen[1]
+
+
+def test_previous_release_finds_another_name_and_no_overlap(queue):
+    """It would run a step again if it took the row for an overlapping step that no call matches."""
+
+    async def flow_function(flow):
+        await asyncio.gather(flow.step("a", int, 1), flow.step("a", int, 2))
+
+    (run := Run(queue, flow_function)).result()
+    fields = step_fields(queue.data(STEPS_FAMILY).get(Rows(queue, ACME, run.job_id).step(1)))
+    assert (fields["name"], "overlaps" in fields) == ("a\nneeds telha-queue 0.8", False)
