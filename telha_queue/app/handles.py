@@ -13,6 +13,7 @@ from uuid import UUID
 
 from telha_queue._internal.retry_period import Unanswered, run_until
 from telha_queue._internal.times import to_secs
+from telha_queue.app.handlers import refuse_between_steps
 from telha_queue.app.source import QueueSource
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.errors import InvalidType, JobFailed, NotEnded, ServerUnreachable, TooBusy
@@ -23,11 +24,13 @@ from telha_queue.job import JobRecord, JobState, explained_error, shown_error, w
 from telha_queue.output import Item, OutputReader, Reset
 from telha_queue.queue import Queue
 from telha_queue.render import describe, waiting
-from telha_queue.render.workflows import WorkflowStatus, wait_of
+from telha_queue.render.workflows import ChildCounts, WorkflowStatus, wait_of
 from telha_queue.scope import Scope
-from telha_queue.worker.emitting import OutputType
-from telha_queue.worker.task import Task
+from telha_queue.search import JobFilter, SearchPage
+from telha_queue.tasks.emitting import OutputType
+from telha_queue.tasks.task import Task
 from telha_queue.workflows import Step, read_steps, retry_from, send_signal
+from telha_queue.workflows.child_counts import count_children
 from telha_queue.workflows.status import read_status
 
 T = TypeVar("T")
@@ -270,8 +273,11 @@ class WorkflowHandle(Handle[R_co]):
     def signal(self, name: str, value: object = True, *, idempotency_key: str | None = None) -> None:
         """Send a value other than None to the workflow's next `wait` for this name, which need not have begun.
 
-        The rules of `telha_queue.workflows.send_signal` apply.
+        The rules of `telha_queue.workflows.send_signal` apply. If a workflow calls this outside a step without an
+        idempotency key, any later step ends that workflow with InvalidStep.
         """
+        if idempotency_key is None:
+            refuse_between_steps(f"sends the signal {name!r}", "send it in flow.step")
         send_signal(self._source.queue(), self.scope, self.job_id, name, value, idempotency_key=idempotency_key)
 
     async def signal_async(self, name: str, value: object = True, *, idempotency_key: str | None = None) -> None:
@@ -281,6 +287,50 @@ class WorkflowHandle(Handle[R_co]):
     def steps(self) -> list[Step]:
         """Return the stored steps in order. The last may be waiting or have failed."""
         return [*read_steps(self._source.queue(), self.scope, self.job_id)]
+
+    def children(
+        self,
+        step: int | str | None = None,
+        state: JobState | None = None,
+        *,
+        limit: int = 100,
+        after: str | None = None,
+    ) -> SearchPage:
+        """Return a page of up to `limit` (1 to 1,000) children of the workflow's gathers, by step and position.
+
+        `step` is the number or name of a gather. For the next page, pass the page's `after`, until it is None. Purged
+        children are omitted. With `state`, the call reads children until its page is full.
+        """
+        queue, which = self._source.queue(), JobFilter(self.record().scope, state, parent=self.job_id, step=step)
+        page = queue.search(which, limit=limit, after=after)
+        while page.after is not None and len(page.jobs) < limit:
+            more = queue.search(which, limit=limit - len(page.jobs), after=page.after)
+            page = SearchPage(page.jobs + more.jobs, more.after, page.scanned + more.scanned)
+        return page
+
+    async def children_async(
+        self,
+        step: int | str | None = None,
+        state: JobState | None = None,
+        *,
+        limit: int = 100,
+        after: str | None = None,
+    ) -> SearchPage:
+        """Like `children`."""
+        return await self._source.in_thread(self.children, step, state, limit=limit, after=after)
+
+    def counts(self, step: int | str | None = None) -> ChildCounts:
+        """Count the children of the workflow's gathers by state, or those of the gathers with this number or name.
+
+        The cost does not grow with a gather. One of up to 1,000 children is counted now. For a larger one, this
+        returns the last count of a worker, whose time is `counted_at`. A gather that has returned is counted as it
+        ended, with every child that gave no result as dead.
+        """
+        return count_children(self._source.queue(), self.record(), step)
+
+    async def counts_async(self, step: int | str | None = None) -> ChildCounts:
+        """Like `counts`."""
+        return await self._source.in_thread(self.counts, step)
 
     def retry(self, from_step: int | str | None = None) -> JobRecord:
         """Resume a dead workflow at the step that failed, or run it again from the step with this number or name.
@@ -293,6 +343,10 @@ class WorkflowHandle(Handle[R_co]):
         if from_step is None:
             return self._source.queue().retry(self.scope, self.job_id)
         return retry_from(self._source.queue(), self.scope, self.job_id, from_step)
+
+    async def retry_async(self, from_step: int | str | None = None) -> JobRecord:
+        """Like `retry`."""
+        return await self._source.in_thread(self.retry, from_step)
 
     def _status(self, record: JobRecord) -> WorkflowStatus | None:
         return read_status(self._source.queue(), record, limit=1)

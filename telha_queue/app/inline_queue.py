@@ -21,10 +21,10 @@ from telha_queue.job import FINISHED_STATES, JobRecord
 from telha_queue.output import Item, OutputReader, Reset
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from telha_queue.tasks.running import is_in_handler
 from telha_queue.testing import ManualClock
 from telha_queue.worker.execution.inline_loop import InlineLoop
 from telha_queue.worker.hooks import NO_HOOKS, Hooks, Lifespan
-from telha_queue.worker.logs import current_job as running_record
 from telha_queue.workflows.replay_check import ReplayCheck
 
 T = TypeVar("T")
@@ -110,17 +110,17 @@ class InlineQueue(Queue):
 
     def _run_jobs(self, duration_us: int, is_done: Callable[[], bool]) -> list[JobRecord]:
         loop = None if _blocks_loop.get() or os.getpid() != self._loop_pid else self._loop
-        is_in_handler = running_record.get() is not None
+        is_nested = is_in_handler()
         deadline_us, records = self.now_us() + duration_us, []
-        with (lock := threading.Lock() if is_in_handler else self._run_lock):
-            if is_in_handler:
+        with (lock := threading.Lock() if is_nested else self._run_lock):
+            if is_nested:
                 self._nested_runs.append(lock)
             while True:
                 ticket = self.ready_ticket(None)
-                if not is_in_handler:  # nothing renews the handler's own lease
+                if not is_nested:  # nothing renews the handler's own lease
                     self.reap_expired()
                 records += (ran := self._run(self, loop))
-                while self._nested_runs and not is_in_handler:
+                while self._nested_runs and not is_nested:
                     self._nested_runs.pop().acquire()
                 if self._replay_check is not None:
                     self._replay_check.verify(ran)
@@ -135,6 +135,6 @@ def _outside_loop(function: Callable[[], T]) -> T:
     if asyncio._get_running_loop() is None:
         return function()
     context = copy_context()
-    context.run(_blocks_loop.set, running_record.get() is not None)
+    context.run(_blocks_loop.set, is_in_handler())
     with ThreadPoolExecutor(1) as thread:
         return thread.submit(context.run, function).result()

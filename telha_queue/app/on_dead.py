@@ -9,9 +9,8 @@ from telha_queue.app.source import QueueSource
 from telha_queue.app.tasks import BoundTask
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.job import JobSpec
-from telha_queue.worker.task import Task
-
-_OPTIONS = frozenset(["priority", "max_attempts", "cost"])
+from telha_queue.tasks.options import JobDefaults
+from telha_queue.tasks.task import Task
 
 
 def reaction_of(task: Task[..., Any], on_dead: object, source: QueueSource) -> JobSpec:
@@ -21,8 +20,9 @@ def reaction_of(task: Task[..., Any], on_dead: object, source: QueueSource) -> J
     other = on_dead.task
     if other.kind == task.kind:
         raise ConfigError(f"task {task.kind!r} cannot be its own on_dead task; raise max_attempts instead")
-    if other.defaults.keys() - _OPTIONS or on_dead._scope is not None or on_dead._transaction is not None:
-        raise ConfigError(f"on_dead task {other.kind!r} can have no options but priority, max_attempts and cost")
+    allowed = JobDefaults.__annotations__
+    if other.defaults.keys() - allowed or on_dead._scope is not None or on_dead._transaction is not None:
+        raise ConfigError(f"on_dead task {other.kind!r} can have no options but {', '.join(allowed)}")
     if other.codec.name != task.codec.name:
         raise ConfigError(f"on_dead task {other.kind!r} must have the codec of {task.kind!r}, {task.codec.name}")
     given, expected = task._signature.parameters, other._signature.parameters

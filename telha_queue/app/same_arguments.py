@@ -9,8 +9,8 @@ from decimal import Decimal
 from functools import partial
 from typing import Any
 
-from telha_queue.worker.codecs import Codec
-from telha_queue.worker.codecs.numpy_values import from_numpy
+from telha_queue.tasks.codecs import Codec
+from telha_queue.tasks.codecs.numpy_values import from_numpy
 from telha_queue.workflows.values import fields_of
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import logging
 import threading
 import time
 from collections.abc import Callable
@@ -16,22 +15,19 @@ from uuid import UUID
 
 from telha_queue._internal.process import PerProcess
 from telha_queue._internal.retry_period import LAST_ATTEMPT_SECS, QueuedCalls
-from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
-from telha_queue.errors import ConfigError, InvalidArgument, InvalidType
+from telha_queue.errors import ConfigError, InvalidArgument, InvalidScope, InvalidType
 from telha_queue.facade.queue_cache import QueueCache
 from telha_queue.facade.shared_calls import SharedCalls, shared_calls
 from telha_queue.queue import Queue
-from telha_queue.scope import Scope, is_tenant_text, key_form
-from telha_queue.worker.codecs import JSON, MSGPACK
-from telha_queue.worker.logs import current_job as running_record
-from telha_queue.worker.task import Task
-from telha_queue.worker.typed import TypedCodec
+from telha_queue.scope import Scope, is_tenant_text
+from telha_queue.tasks.codecs import JSON, MSGPACK
+from telha_queue.tasks.codecs.typed import TypedCodec
+from telha_queue.tasks.running import running_scope
+from telha_queue.tasks.task import Task
 
 T = TypeVar("T")
-
-log = logging.getLogger("telha_queue")
 
 _CLOSE_SECS = 2
 
@@ -57,9 +53,6 @@ class QueueSource:
         """By process, because a fork may copy a lock that is held."""
         self.known_location: Location | None = None
         self.scope: Scope | None = None
-        self.warnings = WarnOnce(log)
-        self.functions: dict[str, Callable[..., Any]] = {}
-        """The latest definition of each kind."""
         self.inline: InlineQueue | None = None
         """Replaces the queue during `App.testing`."""
         self.recent: Queue | None = None
@@ -162,9 +155,8 @@ class QueueSource:
         self._queues.close()
 
     def default_scope(self, kind: str) -> Scope:
-        """Return the running job's scope, or else the app's. Raises InvalidArgument if there is neither."""
-        record = running_record.get()
-        scope = self.scope if record is None else record.scope
+        """Return the scope of the running job or batch, or else the app's. Raises InvalidArgument if there is none."""
+        scope = running_scope() or self.scope
         if scope is None:
             raise InvalidArgument(f"the app has no default scope, so task {kind!r} needs options(scope=...)")
         return scope
@@ -177,14 +169,18 @@ class QueueSource:
             return Scope.tenant(scope)
         if not isinstance(scope, str):
             raise InvalidType(f"scope must be a name, a UUID or a Scope, not {type(scope).__name__}")
-        named = Scope.named(scope)
-        if self.warnings.is_due("UUID as a scope name") and is_tenant_text(scope):
-            self.warnings.warn(
-                "UUID as a scope name",
-                "the scope name %r looks like a UUID, which commands and tokens read as a different scope; pass a "
-                "uuid.UUID or Scope.tenant(...) to use that one. To keep the jobs stored under the name, pass "
-                "Scope.named(...), and give commands --scope %s",
-                named.name,
-                key_form(named),
+        # Commands and tokens read such text as another scope, so either reading could split a tenant's jobs and keys.
+        if scope == "system" or is_tenant_text(scope):
+            raise InvalidScope(
+                f"scope {scope!r} is ambiguous as text; pass {_parsed_form(scope)} for the scope that commands and "
+                f"tokens call so, or Scope.named({scope!r}) to keep the jobs and keys stored under that name"
             )
-        return named
+        return Scope.named(scope)
+
+
+def _parsed_form(text: str) -> str:
+    """Return the Python expression for the scope that `scope_of` reads from a text."""
+    if text == "system":
+        return "Scope.SYSTEM"
+    ids = ", ".join(f"UUID({part!r})" for part in text.split("/"))
+    return f"Scope.tenant({ids})" if "/" in text else ids

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections import deque
-from collections.abc import Iterator, Mapping, Set
+from collections.abc import Mapping, Set
 from functools import lru_cache
 from typing import Any
 
@@ -12,18 +12,13 @@ from telha_queue.app.handles import Handle
 from telha_queue.app.source import QueueSource
 from telha_queue.app.tasks import BoundTask
 from telha_queue.errors import InvalidType
-from telha_queue.worker import JSON, Job, task
-from telha_queue.worker.codecs.numpy_values import from_numpy
-from telha_queue.worker.task import Task
-from telha_queue.worker.typed import explain
+from telha_queue.tasks.codecs import JSON
+from telha_queue.tasks.codecs.numpy_values import from_numpy
+from telha_queue.tasks.codecs.typed import explain
+from telha_queue.tasks.job import Job
+from telha_queue.tasks.task import Task, task
 from telha_queue.workflows.signals import as_json_data
 from telha_queue.workflows.values import fields_of
-
-_STORED_AS = {
-    "float": 'NaN or an infinity, which is stored as a string such as "NaN"',
-    "bytes": "bytes, which are stored as a string, normally in base64",
-}
-"""By the annotation that restores them, the values that any other annotation receives with another meaning."""
 
 
 class UndeclaredTask(BoundTask[..., Any, Handle[Any]]):
@@ -40,31 +35,26 @@ class UndeclaredTask(BoundTask[..., Any, Handle[Any]]):
             reason = explain(error) if isinstance(error, ValueError) else str(error)
             raise InvalidType(f"the arguments of {self.kind!r} cannot be stored: {reason}") from None
         if data is not kwargs:
-            self._warn_of_conversions({name: value for name, value in kwargs.items() if data[name] is not value})
+            for name, value in kwargs.items():
+                if data[name] is not value and (problem := _needs_annotation(value)):
+                    raise InvalidType(
+                        f"argument {name} of {self.kind!r} has {problem}, or import the task. A task that is enqueued "
+                        "by name has no known annotation that would restore the value"
+                    )
         return payload
 
-    def _warn_of_conversions(self, arguments: dict[str, Any]) -> None:
-        for name, value in arguments.items():
-            for annotation in _needed_annotations(value):
-                self._source.warnings.warn(
-                    (self.kind, annotation),
-                    "task %r is enqueued by name, so its types are unknown, and argument %r has %s. The task receives "
-                    "that string unless it annotates the value as %s; convert the value, or import the task",
-                    self.kind, name, _STORED_AS[annotation], annotation,
-                )  # fmt: skip
 
-
-def _needed_annotations(argument: Any) -> Iterator[str]:
-    """Yield the key in `_STORED_AS` of each such value within an argument."""
+def _needs_annotation(argument: Any) -> str | None:
+    """Describe a part of an argument whose JSON has another meaning than itself, and the remedy."""
     remaining = [argument]
     seen: dict[int, Any] = {}  # a field that is not stored may form a cycle; holding a value keeps its id unique
     while remaining:
         value = from_numpy(remaining.pop())
         if isinstance(value, (bytes, bytearray)):
-            yield "bytes"
-        elif isinstance(value, float):
+            return "bytes; pass them as base64.urlsafe_b64encode(value).decode()"
+        if isinstance(value, float):
             if not math.isfinite(value):
-                yield "float"
+                return "NaN or an infinity; pass it as str(value)"
         elif not isinstance(value, (str, int, type(None))) and id(value) not in seen:
             seen[id(value)] = value
             if isinstance(value, Mapping):
@@ -73,6 +63,7 @@ def _needed_annotations(argument: Any) -> Iterator[str]:
                 remaining += value
             else:
                 remaining += (fields_of(value) or {}).values()
+    return None
 
 
 def _elsewhere(job: Job) -> None:

@@ -52,7 +52,6 @@ def test_async_methods_never_use_the_queue_on_the_loop(live_app: App, monkeypatc
     assert threading.get_ident() not in threads
 
 
-@pytest.mark.matrix(keep=["directory-40"])
 @pytest.mark.parametrize("count", [40, 3000])
 def test_waiters_share_a_few_threads_and_starve_nothing(live_app: App, count: int) -> None:
     task = live_app.task()(echo)
@@ -73,6 +72,7 @@ def test_waiters_share_a_few_threads_and_starve_nothing(live_app: App, count: in
     asyncio.run(main())
 
 
+@pytest.mark.quick
 def test_cancelling_ends_the_wait_and_frees_its_thread(live_app: App) -> None:
     before = set(threading.enumerate())
     handle = live_app.task()(echo).enqueue(1)

@@ -10,6 +10,8 @@ from telha_queue import App, Scope, current_job, current_jobs
 from telha_queue.app import AppTask
 from telha_queue.errors import JobError
 
+pytestmark = pytest.mark.quick
+
 
 def embed(tokens: list[int]) -> list[str]:
     current_jobs().clear()  # the caller owns the list
@@ -38,7 +40,6 @@ def test_each_job_of_a_batch_reports_its_own_cost(app: App, function) -> None:
         check_costs(app, task, queue.run_due)
 
 
-@pytest.mark.matrix(keep=["server"])
 def test_a_worker_reports_the_costs_of_a_batch(live_app: App) -> None:
     def run() -> None:
         with live_app.worker() as worker:

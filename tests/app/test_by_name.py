@@ -1,5 +1,6 @@
-"""Enqueueing by name warns of the values whose meaning depends on the task's annotations."""
+"""Enqueueing by name rejects the values whose meaning depends on the task's annotations."""
 
+import base64
 import math
 from dataclasses import dataclass
 from uuid import UUID
@@ -8,6 +9,9 @@ import numpy as np
 import pytest
 
 from telha_queue import App
+from telha_queue.errors import InvalidType
+
+pytestmark = pytest.mark.quick
 
 
 @dataclass
@@ -16,29 +20,32 @@ class Row:
 
 
 @pytest.mark.parametrize(
-    ("value", "stored", "cause"),
+    ("value", "cause"),
     [
-        ({"price": math.nan}, b'{"price":"NaN"}', "NaN"),
-        (np.array([1, -math.inf], dtype="float32"), b'[1.0,"-Infinity"]', "NaN"),
-        ([Row(math.nan)], b'[{"price":"NaN"}]', "NaN"),
-        (b"hello", b'"aGVsbG8="', "base64"),
-        ({b"hello": 1}, b'{"aGVsbG8=":1}', "base64"),
-        ([UUID(int=0), 1.5, "NaN"], b'["00000000-0000-0000-0000-000000000000",1.5,"NaN"]', None),
+        ({"price": math.nan}, "NaN"),
+        (np.array([1, -math.inf], dtype="float32"), "NaN"),
+        ([Row(math.nan)], "NaN"),
+        (b"hello", "bytes"),
+        ({b"hello": 1}, "bytes"),
     ],
 )
-def test_converted_value_is_stored_with_a_warning(caplog, value, stored: bytes, cause: str | None) -> None:
-    app = App("never opened")
-    with app.testing():
-        assert app.enqueue("store", {"value": value}).record().payload == b'{"value":%s}' % stored
-    assert [cause in text for text in caplog.messages] == ([True] if cause else [])
-    assert "hello" not in caplog.text
+def test_value_that_only_an_annotation_restores_is_rejected(app: App, value, cause: str) -> None:
+    with app.testing() as queue:
+        with pytest.raises(InvalidType, match=f"argument value of 'store' has {cause}.* import the task") as raised:
+            app.enqueue("store", {"value": value})
+        assert queue.list() == []
+    assert "hello" not in str(raised.value)
 
 
-def test_warning_appears_once_per_undeclared_kind_and_cause(app: App, caplog) -> None:
+def test_both_remedies_deliver_the_value(app: App) -> None:
     @app.task
-    def declared(body: bytes, price: float) -> None: ...
+    def store(key: UUID, body: bytes, price: float) -> bool:
+        return (key, body, price) == (UUID(int=1), b"\xfb\xff", -math.inf)
 
-    with app.testing():
-        for kind in ["a", "b", "declared"] * 2:
-            app.enqueue(kind, {"body": b"", "price": math.inf})
-    assert [each.args[:2] for each in caplog.records] == [("a", "body"), ("a", "price"), ("b", "body"), ("b", "price")]
+    arguments = {"key": UUID(int=1), "body": b"\xfb\xff", "price": -math.inf}
+    converted = arguments | {"body": base64.urlsafe_b64encode(b"\xfb\xff").decode(), "price": str(-math.inf)}
+    with (producer := App("never opened")).testing():
+        payload = producer.enqueue("store", converted).record().payload
+    with app.testing() as queue:
+        assert app.enqueue("store", arguments).result(0)
+        assert store.handle(queue.enqueue(app.scope, "store", payload).job_id).result(0)

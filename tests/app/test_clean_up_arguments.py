@@ -1,4 +1,4 @@
-"""Reactions and deferred jobs run even if their arguments would no longer pass validation."""
+"""A deferred job runs even if its arguments would no longer pass validation. A reaction does not."""
 
 import json
 from dataclasses import InitVar, dataclass, field
@@ -9,9 +9,9 @@ import pydantic
 import pytest
 from pydantic import AfterValidator, BeforeValidator, Field, FilePath, FutureDate, PositiveInt, WrapValidator
 
-from telha_queue import Flow, JobState, current_job
+from telha_queue import Flow, JobSpec, JobState, current_job
+from telha_queue.tasks.codecs.typed_format import TypedFormat
 from telha_queue.worker import JSON
-from telha_queue.worker.codecs.typed_format import TypedFormat
 
 
 @pytest.fixture
@@ -42,19 +42,17 @@ def declare_clean_up(app, style, annotation=FilePath):
     return app.task(batch=4 if style == "batch" else None)(function), seen
 
 
-@pytest.mark.parametrize("style", ["sync", "async", "batch", "workflow"])
-def test_reaction_skips_constraints(app, upload, style):
-    clean_up, seen = declare_clean_up(app, style)
+def run_deferred(app, queue, task, arguments, upload):
+    """Defer a job of `task`, and delete the upload before it runs. Returns that job's handle."""
 
-    @app.task(max_attempts=1, on_dead=clean_up)
-    def parse(upload: FilePath) -> None:
+    @app.workflow
+    def ingest(flow: Flow) -> None:
+        flow.defer("clean up", JobSpec(task.kind, json.dumps(arguments).encode()))
         upload.unlink()
-        raise ValueError("not a PDF")
 
-    with app.testing() as queue:
-        parse.enqueue(upload)
-        queue.run_due()
-    assert seen == [upload]
+    ingest.enqueue()
+    queue.run_due()
+    return task.handle(queue.list(kinds=task.kind)[0].job_id)
 
 
 @pytest.mark.parametrize("style", ["sync", "async", "batch", "workflow"])
@@ -75,6 +73,7 @@ def test_deferred_job_skips_constraints_but_a_started_one_does_not(app, upload, 
     assert seen == [upload]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("options", [{}, {"codec": JSON}], ids=["typed", "json"])
 def test_reaction_ignores_a_removed_parameter_but_needs_the_others(app, options):
     def handle(name: str) -> None:
@@ -90,6 +89,7 @@ def test_reaction_ignores_a_removed_parameter_but_needs_the_others(app, options)
     assert seen == [("mark_failed", "a")]
 
 
+@pytest.mark.quick
 def test_job_with_the_headers_of_a_reaction_is_validated(app):
     @app.task
     def notify(count: PositiveInt) -> None: ...
@@ -143,21 +143,17 @@ class Scaled:
         self.size *= factor
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("cls", [Checked, CheckedByPydantic, CheckedModel])
-def test_reaction_gets_an_object_whose_post_init_has_failed(app, upload, cls):
+def test_deferred_job_gets_an_object_whose_post_init_has_failed(app, upload, cls):
     @app.task
     def clean_up(files: list[cls | int], scaled: Scaled) -> None:
         seen.extend((type(each), each.name, scaled.size) for each in files)
 
-    @app.task(max_attempts=1, on_dead=clean_up)
-    def parse(files: list[cls | int], scaled: Scaled) -> None: ...
-
     seen, paths = [], [upload, upload.parent]
     arguments = {"files": [{"path": str(each)} for each in paths], "scaled": {"size": 2, "factor": 3}}
     with app.testing() as queue:
-        queue.enqueue(app.scope, "parse", json.dumps(arguments).encode(), max_attempts=1)
-        upload.unlink()
-        queue.run_due()
+        run_deferred(app, queue, clean_up, arguments, upload)
     assert seen == [(cls, each.name, 6) for each in paths]
 
 
@@ -198,20 +194,10 @@ STATS = {
 
 
 @pytest.mark.parametrize("annotation", STATS.values(), ids=STATS)
-def test_reaction_skips_any_error_of_a_validator(app, upload, annotation):
-    @app.task
-    def clean_up(path: annotation) -> None:
-        seen.append(path)
-
-    @app.task(max_attempts=1, on_dead=clean_up)
-    def parse(path: annotation) -> None: ...
-
-    seen = []
+def test_deferred_job_skips_any_error_of_a_validator(app, upload, annotation):
+    clean_up, seen = declare_clean_up(app, "sync", annotation)
     with app.testing() as queue:
-        parse.enqueue(str(upload))
-        upload.unlink()
-        queue.run_due()
-        assert len(queue.list(state=JobState.DEAD)) == 1
+        run_deferred(app, queue, clean_up, {"upload": str(upload)}, upload)
     assert seen == [str(upload)]
 
 
@@ -237,21 +223,14 @@ def test_resumed_workflow_does_not_skip_a_validator_that_meets_an_outage(app):
         assert greet.handle(job.job_id).result(3600) == "ana@example.org"
 
 
-def test_reaction_that_is_a_workflow_skips_a_validator_again_when_it_resumes(app, upload):
+def test_deferred_workflow_skips_a_validator_again_when_it_resumes(app, upload):
     @app.workflow
     def clean_up(flow: Flow, path: Annotated[str, AfterValidator(stat)]) -> str:
         flow.sleep("pause", 1)
         return path
 
-    @app.task(max_attempts=1, on_dead=clean_up)
-    def parse(path: Annotated[str, AfterValidator(stat)]) -> None: ...
-
     with app.testing() as queue:
-        parse.enqueue(str(upload))
-        upload.unlink()
-        queue.run_due()
-        [reaction] = queue.list(kinds="clean_up")
-        assert clean_up.handle(reaction.job_id).result(3600) == str(upload)
+        assert run_deferred(app, queue, clean_up, {"path": str(upload)}, upload).result(3600) == str(upload)
 
 
 def test_reaction_can_take_as_a_dict_what_a_constructor_rejects(app, upload):
@@ -273,8 +252,21 @@ def test_reaction_can_take_as_a_dict_what_a_constructor_rejects(app, upload):
 FileName = Annotated[str, Field(pattern=r"^\w+\.pdf$")]
 
 
-class Named(pydantic.BaseModel):
-    name: FileName
+def plain_name(name):
+    if "/" in name:
+        raise ValueError("must not have a slash")
+    return name
+
+
+@dataclass
+class Named:
+    name: str
+
+    def __post_init__(self):
+        plain_name(self.name)
+
+
+PlainName = Annotated[str, AfterValidator(plain_name)]
 
 
 def react_to_rejection(app, annotation, value, *, own=None, style="sync"):
@@ -292,51 +284,46 @@ def react_to_rejection(app, annotation, value, *, own=None, style="sync"):
 
 
 @pytest.mark.parametrize("style", ["sync", "async", "batch", "workflow"])
-def test_reaction_gets_no_value_that_its_pattern_rejects(app, style):
-    seen, error = react_to_rejection(app, FileName, "../ledger.db", style=style)
+def test_reaction_gets_no_value_that_its_validator_rejects(app, style):
+    seen, error = react_to_rejection(app, PlainName, "../ledger.db", style=style)
     assert seen == []
-    assert "should match pattern" in error
+    assert "must not have a slash" in error
     assert "loosen the annotations of the on_dead task" in error
 
 
-BOUNDED = {
+CHECKS = {
     "bound": (PositiveInt, 0),
-    "length": (Annotated[list[int], Field(max_length=1)], [1, 2]),
-    "member": (list[FileName | int] | None, ["../a"]),
-    "key": (dict[FileName, int], {"../a": 1}),
-    "field": (Named, {"name": "../a"}),
-    "length after a validator": (Annotated[str, AfterValidator(str.strip), Field(max_length=1)], "ab"),
-    "bound after a validator": (Annotated[int, AfterValidator(lambda n: n), Field(lt=1)], 1),
-    "pattern after a validator": (Annotated[str, AfterValidator(str.strip), Field(pattern="^a$")], "b"),
-    "pattern in a wrap validator": (Annotated[FileName, WrapValidator(lambda value, handler: handler(value))], "../a"),
-    "beside a failing validator": (tuple[FilePath, FileName], ["/missing", "../a"]),
+    "pattern": (list[FileName | int] | None, ["../a"]),
+    "post init": (Named, {"name": "../a"}),
+    "file": (FilePath, "/missing"),
+    "time": (FutureDate, "2001-01-01"),
+    **{name: (annotation, "/missing") for name, annotation in STATS.items()},
 }
 
 
-@pytest.mark.parametrize(("annotation", "value"), BOUNDED.values(), ids=BOUNDED)
-def test_reaction_to_a_bad_payload_keeps_each_bound(app, annotation, value):
+@pytest.mark.parametrize(("annotation", "value"), CHECKS.values(), ids=CHECKS)
+def test_reaction_keeps_each_check(app, annotation, value):
     seen, error = react_to_rejection(app, annotation, value)
     assert (seen, "loosen" in error) == ([], True)
 
 
-@pytest.mark.parametrize(
-    ("annotation", "own", "value"),
-    [(FileName, str, "../a"), (FilePath, None, "/missing"), (FutureDate, None, "2001-01-01")],
-    ids=["loosened", "validator", "time"],
-)
-def test_reaction_to_a_bad_payload_keeps_only_its_own_bounds(app, annotation, own, value):
-    seen, error = react_to_rejection(app, annotation, value, own=own)
-    assert ([*map(str, seen)], error) == ([value], None)
+def test_reaction_with_a_looser_annotation_runs(app):
+    assert react_to_rejection(app, FilePath, "/missing", own=Path) == ([Path("/missing")], None)
 
 
-def test_reaction_to_another_failure_skips_its_bounds(app):
-    clean_up, seen = declare_clean_up(app, "sync", FileName)
+def test_reaction_is_validated_if_the_job_died_before_its_own_validation(app):
+    clean_up, seen = declare_clean_up(app, "sync", PlainName)
 
     @app.task(max_attempts=1, on_dead=clean_up)
-    def parse(upload: str) -> None:
-        raise ValueError("BadPayload: only in the message")
+    def parse(upload: PlainName) -> None: ...
 
-    with app.testing() as queue:
-        parse.enqueue("a.txt")
+    def deny_parsing(job):
+        if job.kind == "parse":
+            raise PermissionError
+        yield
+
+    with app.testing(middleware=[deny_parsing]) as queue:
+        queue.enqueue(app.scope, "parse", b'{"upload":"../ledger.db"}', max_attempts=1)
         queue.run_due()
-    assert seen == ["a.txt"]
+        assert {job.kind for job in queue.list(state=JobState.DEAD)} == {"parse", clean_up.kind}
+    assert seen == []

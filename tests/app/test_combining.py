@@ -13,7 +13,7 @@ import grpc
 import pytest
 from opentelemetry.sdk.trace import TracerProvider
 
-from telha_queue import App, JobSpec
+from telha_queue import App
 from telha_queue.client.channel_pool import NOT_SENT
 from telha_queue.client.shielding import CallFailed
 from telha_queue.errors import BacklogFull, InvalidArgument, JobError, JobNotFound, StorageError, StorageFull
@@ -240,16 +240,14 @@ def test_forked_worker_stores_steps_through_an_inherited_queue(live_app, monkeyp
         os.waitpid(pid, 0)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("live_app", ["server"], indirect=True)
-@pytest.mark.parametrize("cause", ["internal error", "downgrade"])
-def test_write_that_may_have_been_applied_is_not_repeated(live_app, writes, monkeypatch, cause):
+def test_write_that_may_have_been_applied_is_not_repeated(live_app, writes, monkeypatch):
     task, engine = live_app.task()(echo), live_app.queue._engine
     store = engine.enqueue_many
 
     def store_and_fail(*args):
-        records = store(*args)
-        if cause == "downgrade":
-            engine._server.verify_groups([JobSpec("echo", group="ignored")] * 2, records)
+        store(*args)
         raise internal_error(CALLS["EnqueueMany"])
 
     monkeypatch.setattr(engine, "enqueue_many", store_and_fail)

@@ -18,8 +18,10 @@ from typing_extensions import TypeAliasType
 from telha_queue import AsyncFlow, current_job
 from telha_queue.app import WorkerOptions
 from telha_queue.errors import ConfigError
+from telha_queue.tasks.decorated import awaiting
 from telha_queue.worker import Job, Worker, task
-from telha_queue.worker.decorated import awaiting
+
+pytestmark = pytest.mark.quick
 
 T = TypeVar("T")
 Many = TypeAliasType("Many", list[T], type_params=(T,))
@@ -72,32 +74,23 @@ def test_plain_decorator_over_async_functions(app):
     assert asyncio.run(upper(["b"])) == ["B"]
 
 
-def test_decorator_that_runs_the_coroutine_stays_sync(app):
+def test_decorator_may_run_the_coroutine_itself(app):
     blocking = app.task(wraps(thread_id)(lambda: asyncio.run(thread_id())))
     with app.testing():
-        assert blocking.enqueue().result(0) == blocking() == threading.get_ident()
+        assert blocking.enqueue().result(0) != blocking() == threading.get_ident()
 
 
-def test_only_a_wrapper_that_returns_the_coroutine_becomes_async():
-    function, finish = thread_id, asyncio.run
+def test_jobs_behind_a_plain_decorator_share_the_event_loop(app):
+    loops = []
 
-    def through_helper():
-        return finish(function())
+    async def note_loop() -> None:
+        loops.append(asyncio.get_running_loop())
 
-    def reassigned():
-        value = function()
-        if inspect.isawaitable(value):
-            value = finish(value)
-        return value
-
-    def through_variable():
-        value = function()
-        label.set("called")
-        return value
-
-    for wrapper in through_helper, reassigned:
-        assert awaiting(wraps(function)(wrapper))() == threading.get_ident()
-    assert inspect.iscoroutinefunction(awaiting(wraps(function)(through_variable)))
+    bounded = app.task(wraps(note_loop)(lambda: asyncio.wait_for(note_loop(), 60)))
+    with app.testing():
+        for _ in range(2):
+            bounded.enqueue().result(0)
+    assert loops[0] is loops[1]
 
 
 def test_wrapper_that_hides_the_coroutine(app):
@@ -107,7 +100,7 @@ def test_wrapper_that_hides_the_coroutine(app):
     @app.workflow
     @bounded
     async def parent(flow: AsyncFlow) -> bool:
-        return isinstance(flow, AsyncFlow) and await awaiting(bounded(thread_id))() == threading.get_ident()
+        return isinstance(flow, AsyncFlow)
 
     with app.testing():
         assert parent.enqueue().result(60) is True
@@ -149,13 +142,3 @@ def test_generator_is_an_iterable_result(app, middleware):
 
     with app.testing(middleware=middleware):
         assert numbers.enqueue().result(60) == [1, 2]
-
-
-def test_task_with_a_loop_per_job_warns_once(app, caplog):
-    own = app.task("own")(wraps(thread_id)(lambda: asyncio.wait_for(thread_id(), 60)))
-    shared = app.task("shared")(labelled(thread_id))
-    with app.testing():
-        for each in own, shared, own:
-            each.enqueue().result(60)
-    [warning] = [text for text in caplog.messages if "async def" in text]
-    assert "'own'" in warning

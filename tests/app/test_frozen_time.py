@@ -54,12 +54,12 @@ class Opaque:
     pass
 
 
-@pytest.mark.matrix
 def test_pydantic_is_first_loaded_while_time_is_frozen():
     ran = subprocess.run([sys.executable, "-c", PROGRAM], capture_output=True, text=True, timeout=TIMEOUT_SECS)
     assert ran.stdout == "12\n2030-01-03\n", ran.stderr
 
 
+@pytest.mark.quick
 def test_annotations_are_evaluated_while_time_is_frozen(app):
     @app.task
     def echo(period: Period, days: dict[date, date | datetime]) -> tuple[Period, dict[date, date | datetime]]:

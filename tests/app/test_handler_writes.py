@@ -130,6 +130,7 @@ def test_progress_shares_a_write_is_buffered_and_never_raises(handlers):
     assert (handlers.writes[0], stored(held).progress) == (HANDLERS, 0.5)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("call", [complete, checkpoint])
 def test_lost_lease_fails_alone(handlers, call):
     lost = handlers.jobs[1]
@@ -182,14 +183,3 @@ def test_transaction_that_refers_to_another_job_shares_no_write(handlers, option
     assert handlers.writes == []
     complete(other)
     assert handlers.writes == [1]
-
-
-@pytest.mark.parametrize("handlers", ["server"], indirect=True)
-def test_older_server_gets_separate_calls(handlers, monkeypatch):
-    monkeypatch.setattr("telha_queue.server.grpc.dispatcher.FEATURES", ("fence",))
-    handlers.app.queue._engine.transport.refresh_handshake()
-    handlers.crowd()
-    assert (errors_of([handlers.threads.submit(complete, job) for job in handlers.jobs]), handlers.writes) == (
-        [None] * HANDLERS,
-        [],
-    )

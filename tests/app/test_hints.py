@@ -21,9 +21,10 @@ from telha_queue.facade.hints import Hints, hints_of
 from telha_queue.output import OutputReader, last_position
 from telha_queue.shared import hints as owner_hints
 from telha_queue.shared.service import Service
-from telha_queue.worker import Worker, output_writer
+from telha_queue.tasks import output_writer
+from telha_queue.tasks.output_writer import OutputWriter
+from telha_queue.worker import Worker
 from telha_queue.worker.lingering import Lingering
-from telha_queue.worker.output_writer import OutputWriter
 from tests.conftest import FAST_CONFIG
 from tests.hints import NEVER_SECS, listening, stop_timers, wait_for_reader
 from tests.output_rows import store_output
@@ -87,7 +88,6 @@ def answer_one_reader(writer, reader, read=first_event, before_emit=lambda job_i
             is_read.set()
 
 
-@pytest.mark.matrix(keep=["*directory"])
 @pytest.mark.parametrize("location", ["directory", "served", "postgresql"], indirect=True)
 @pytest.mark.parametrize("read", [first_event, first_event_async])
 def test_first_item_waits_for_no_timer(new_app, read, monkeypatch):
@@ -99,6 +99,7 @@ def test_first_item_waits_for_no_timer(new_app, read, monkeypatch):
     wait_until(lambda: not hints_of(reader.queue)._watches)
 
 
+@pytest.mark.quick
 def test_job_without_a_reader_keeps_its_interval_and_sends_no_hint(new_app, sent, monkeypatch):
     stop_timers(monkeypatch.setattr)
     app = new_app()
@@ -216,7 +217,6 @@ def test_signal_from_another_worker_wakes_a_lingering_workflow(new_app, sent, mo
     assert (sent, run.record().lease_generation) == ([run.job_id], 1)
 
 
-@pytest.mark.matrix
 def test_thousand_readers_share_two_threads_and_wake_separately(new_app, monkeypatch):
     async def read_all():
         readers = [OutputReader(reading, job.scope, job.job_id) for job in jobs]
@@ -243,7 +243,6 @@ def test_thousand_readers_share_two_threads_and_wake_separately(new_app, monkeyp
 
 
 @on_directory
-@pytest.mark.matrix
 @pytest.mark.parametrize("signal_number", [signal.SIGKILL, signal.SIGTERM], ids=["killed", "stopped"])
 def test_hints_resume_with_the_next_owner(new_app, location, signal_number, monkeypatch):
     def replace_owner(job_id):
@@ -258,7 +257,6 @@ def test_hints_resume_with_the_next_owner(new_app, location, signal_number, monk
     assert answer_one_reader(writer, new_app(), before_emit=replace_owner) == Item(1, "first")
 
 
-@pytest.mark.matrix(keep=["directory"])
 def test_closing_the_queue_ends_a_reader_and_its_threads(new_app):
     app, threads = new_app(), set(threading.enumerate())
     job = app.queue.enqueue(app.scope, "answer")
@@ -299,7 +297,6 @@ def test_no_hint_leaves_a_server(served_directory):
         assert answer_one_reader(local, client) == Item(1, "first")
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("can_listen", [False, True])
 def test_behind_a_pooler(postgres, pgbouncer, postgres_schema, can_listen, monkeypatch):
     def before_emit(job_id):
@@ -340,20 +337,20 @@ if os.fork() == 0:
     listening(app.queue)
     print(next(follow(second)).position)
     wait_for_reader(app.queue, first.job_id)
-    store_output(app.queue, first, 3, b"7")
+    store_output(app.queue, first, 2, b"7")
     hints_of(app.queue).send(first.job_id)
     app.close()
     os._exit(0)
 listening(app.queue)
-answer(second, 2)
+answer(second, 1)
 print(next(events).position)
 assert os.wait()[1] == 0
 """
 GREEN = """
 stop_timers()
 readers = [gevent.spawn(next, follow(job)) for job in (first, second)]
-for position, job in enumerate((first, second), 1):
-    answer(job, position)
+for job in first, second:
+    answer(job, 1)
     print(readers.pop(0).get().position)
 """
 GREEN_SOCKETS = """
@@ -364,10 +361,9 @@ print(reader.get().position)
 """
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("patch", "program", "positions"),
-    [(None, FORK, "1 2 3"), ("", GREEN, "1 2"), ("thread=False", GREEN_SOCKETS, "1")],
+    [(None, FORK, "1 1 2"), ("", GREEN, "1 1"), ("thread=False", GREEN_SOCKETS, "1")],
     ids=["fork", "gevent", "gevent without threads"],
 )
 def test_host_program(location, patch, program, positions):

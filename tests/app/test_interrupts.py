@@ -55,6 +55,7 @@ def check_every_interrupt(app):
     assert position > 0
 
 
+@pytest.mark.quick
 def test_interrupt_does_not_block_other_threads(live_app):
     check_every_interrupt(live_app)
 

@@ -56,6 +56,7 @@ def test_signal_from_another_worker_causes_no_replay(live_app, is_async):
         assert (run.result(30), runs) == (7, [1, 0])
 
 
+@pytest.mark.quick
 @on_directory
 def test_timeout_just_before_lingering_causes_no_replay(live_app, monkeypatch):
     def linger_late(replay, step, is_over):
@@ -74,7 +75,6 @@ def test_timeout_just_before_lingering_causes_no_replay(live_app, monkeypatch):
 
 
 @on_directory
-@pytest.mark.matrix
 def test_waits_do_not_count_toward_the_timeout_which_then_begins_again(live_app):
     seen = []
 
@@ -138,6 +138,7 @@ def test_signal_arrives_while_other_jobs_fill_the_remaining_slots(live_app, pref
             done.set()
 
 
+@pytest.mark.quick
 def test_operators_see_what_it_waits_for(live_app):
     talk, queue = waiter(live_app, []), live_app.queue
     nap = live_app.workflow("nap", linger_secs=600)(lambda flow, secs: flow.sleep("nap", secs))
@@ -150,6 +151,7 @@ def test_operators_see_what_it_waits_for(live_app):
         assert [job.job_id for job in queue.search(JobFilter(signal="go")).jobs] == [jobs[0].job_id]
 
 
+@pytest.mark.quick
 @on_directory
 @pytest.mark.parametrize("event", ["timeout", "error", "second wait", "reminder"])
 def test_what_a_suspension_would_have_forestalled_changes_no_result(live_app, event):
@@ -183,6 +185,7 @@ def test_what_a_suspension_would_have_forestalled_changes_no_result(live_app, ev
     assert "failed" not in {each.transition for each in run.record().events}
 
 
+@pytest.mark.quick
 @on_directory
 @pytest.mark.parametrize("rule", ["running", "rate", "pause"])
 def test_endless_short_waits_yield_to(live_app, rule):
@@ -204,6 +207,7 @@ def test_endless_short_waits_yield_to(live_app, rule):
             wait_until(tick.enqueue().steps)
 
 
+@pytest.mark.quick
 @on_directory
 def test_one_wait_risks_only_one_crash(live_app):
     run, queue = waiter(live_app, []).enqueue(), live_app.queue
@@ -213,6 +217,7 @@ def test_one_wait_risks_only_one_crash(live_app):
         assert waiting(run).record().state is JobState.PENDING
 
 
+@pytest.mark.quick
 @on_directory
 def test_step_that_is_cancelled_behind_a_lingering_wait_suspends_the_workflow(live_app, monkeypatch):
     def after_both_calls(lingering, job):
@@ -238,6 +243,7 @@ def test_step_that_is_cancelled_behind_a_lingering_wait_suspends_the_workflow(li
         wait_until(lambda: run.record().state is JobState.PENDING)
 
 
+@pytest.mark.quick
 def test_nothing_lingers_in_a_test(app):
     talk = waiter(app, runs := [])
     with app.testing() as queue:
@@ -247,6 +253,7 @@ def test_nothing_lingers_in_a_test(app):
         assert (run.result(1), runs) == (7, [1, 0, 1, 0])
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("secs", [-1, 3601, True, "5", None, float("nan")])
 def test_invalid_time(app, secs):
     with pytest.raises(ConfigError, match="linger_secs must be from 0 to 3,600"):

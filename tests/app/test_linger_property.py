@@ -91,7 +91,6 @@ def finish(app, program, mishaps, *, is_async, linger_secs):
     return (result, steps, effects, surviving(handle.output())), leased
 
 
-@pytest.mark.matrix(keep=["directory-async"])
 @pytest.mark.parametrize("is_async", [True, False], ids=["async", "sync"])
 def test_lingering_changes_nothing(live_app, is_async):
     for number in range(scaled(3)):

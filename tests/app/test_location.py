@@ -47,7 +47,6 @@ def test_relative_path_is_fixed_at_creation_and_opened_on_use(tmpfs_path: Path, 
         end_owners(tmpfs_path)
 
 
-@pytest.mark.matrix
 @pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
 def test_forked_child_opens_its_own_queue(live_app: App) -> None:
     task = live_app.task()(add)
@@ -66,6 +65,7 @@ def test_forked_child_opens_its_own_queue(live_app: App) -> None:
     assert len(inherited.list()) == 2
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("location", "options", "message"),
     [
@@ -86,6 +86,7 @@ def test_invalid_settings_are_rejected(location, options, message: str) -> None:
         App(location, **options)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("location", ["redis://localhost", "postgres:/u:secret@h/d", "host=h password=secret", "unix:"])
 def test_mistyped_address_creates_no_directory(location: str, tmpfs_path: Path, monkeypatch) -> None:
     monkeypatch.chdir(tmpfs_path)
@@ -102,6 +103,7 @@ MISTAKEN = [
 ]
 
 
+@pytest.mark.quick
 def test_mistaken_address_creates_no_directory(tmpfs_path: Path, monkeypatch) -> None:
     monkeypatch.chdir(tmpfs_path)
     for location in MISTAKEN:

@@ -86,6 +86,7 @@ def test_a_new_scope_gets_its_name(producer):
     assert "new" in {job.scope.name for job in producer.app.queue.list()}
 
 
+@pytest.mark.quick
 def test_an_error_reaches_the_caller(producer):
     producer.app.queue.set_limit("few", waiting=3)
     with pytest.raises(BacklogFull):

@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+import pytest
+
 from telha_queue import App, AsyncFlow, Flow, Unique, current_job
 from telha_queue.worker import Throttled
+
+pytestmark = pytest.mark.quick
 
 
 def test_tasks_and_children_have_their_cost(app: App) -> None:

@@ -11,11 +11,12 @@ import pytest
 
 from telha_queue import App, Flow, JobSpec, Scope, Unique, schedules
 from telha_queue.app import handles
-from telha_queue.errors import ConfigError, InvalidArgument, InvalidScope, NotEnded, UnsupportedByEngine
+from telha_queue.errors import ConfigError, InvalidArgument, InvalidScope, NotEnded
 from telha_queue.testing import memory_queue
-from telha_queue.transaction import Transaction
 from telha_queue.worker import Worker
 from tests.polling import wait_until
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 
@@ -51,7 +52,7 @@ def test_schedule_rejects_another_scope_and_an_unknown_keyword(app: App, store: 
         schedules.set_schedule(queue, ACME, "often", spec, every_secs=60)
         if store is schedules.edit_schedule:
             schedules.set_schedule(queue, Scope.SYSTEM, "often", JobSpec("a"), every_secs=60)
-        with pytest.raises(InvalidArgument, match="has scope acme, but a schedule enqueues in its own scope, system"):
+        with pytest.raises(InvalidArgument, match="has scope acme, but this call stores its jobs in scope system"):
             store(queue, Scope.SYSTEM, "often", spec, every_secs=60)
         with pytest.raises(TypeError, match=rf"{store.__name__}\(\) got an unexpected keyword argument 'every'"):
             store(queue, ACME, "often", spec, every=60)
@@ -75,19 +76,6 @@ def test_timeout_says_what_a_workflow_waits_for(live_app: App, monkeypatch: pyte
         wait_until(lambda: notes() == [["the workflow waits for signal approved"]] * 2)
     monkeypatch.setattr(handles, "read_status", fail)
     assert notes() == [[], []]
-
-
-def test_worker_rejects_a_queue_that_cannot_store_steps(app: App, monkeypatch: pytest.MonkeyPatch) -> None:
-    def unsupported(*args: object) -> None:
-        raise UnsupportedByEngine("the server is too old")
-
-    monkeypatch.setattr(Transaction, "extend", unsupported)
-    app.task()(add)
-    with app.testing():
-        app.worker()
-        app.workflow()(approve)
-        with pytest.raises(ConfigError, match="does not support workflows: the server is too old"):
-            app.worker()
 
 
 @pytest.mark.parametrize("unique", [Unique("key", on_conflict="coalesce"), Unique.debounce("key", 60)])

@@ -22,7 +22,6 @@ from telha_queue.server.tokens import Tokens
 from telha_queue.testing import WorkerLost, run_due
 from telha_queue.worker import JSON, Permanent, Released
 from telha_queue.worker.selection import select_tasks
-from tests.compat.released_code import ROOT, build_release
 from tests.owners import end_owners
 from tests.polling import TIMEOUT_SECS, wait_until
 
@@ -92,6 +91,7 @@ def test_each_death_gets_one_reaction(app, function):
         assert queue.list(kinds=GUARD_KIND) == []
 
 
+@pytest.mark.quick
 def test_only_jobs_near_their_last_attempt_cost_a_guard_and_it_skips_middleware(app):
     task, seen = declare(app)
     wrapped = []
@@ -123,6 +123,7 @@ def test_job_that_has_failed_is_guarded_one_attempt_before_its_last(app, max_att
     assert guards == expected
 
 
+@pytest.mark.quick
 def test_permanent_error_is_stored_with_its_reaction(app):
     task, seen = declare(app)
     with app.testing() as queue:
@@ -134,8 +135,8 @@ def test_permanent_error_is_stored_with_its_reaction(app):
     assert 790 < len(seen[0][-1].encode()) <= 800
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("ending", ["reaper", "max_crashes", "expiry", "retry"])
-@pytest.mark.matrix(keep=["*"])
 def test_crash(app, ending):
     task, seen = declare(app)
     options = {"max_crashes": {}, "expiry": {"expires_secs": 60}}.get(ending, {"max_attempts": 1})
@@ -173,6 +174,7 @@ def test_other_endings_do_not_count(app, ending):
         assert (seen, queue.list(kinds=GUARD_KIND)) == ([], [])
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("ending", "expected"), [("crash", ["poison"]), ("cancel", [])])
 def test_outage_longer_than_the_purge_age(app, ending, expected):
     task, seen = declare(app, max_attempts=1)
@@ -346,7 +348,6 @@ def test_guards_kind_is_reserved_only_beside_on_dead(app):
             app.worker()
 
 
-@pytest.mark.matrix(keep=["directory-parse_async", "postgresql-parse"])
 @pytest.mark.parametrize("function", [parse, parse_async])
 def test_worker(live_app, function):
     task, seen = declare(live_app, function, max_attempts=1, timeout_secs=1)
@@ -373,15 +374,34 @@ def test_token_with_few_rights(served_directory, caplog, may_enqueue):
     with closing(App(address)) as owner, closing(App(address, token=token)) as app:
         _, seen = declare(app)
         handle = owner.enqueue("parse", {"name": "bad"}, max_attempts=1)
+        if may_enqueue:
+            with app.worker() as worker:
+                assert worker.wait_idle(TIMEOUT_SECS)
+        else:
+            with pytest.raises(ConfigError, match="lacks enqueue, but a worker with on_dead"):
+                app.worker()
+        assert handle.record().attempts == int(may_enqueue)
+    assert reasons(seen) == (["attempts"] if may_enqueue else [])
+    assert "could not enqueue" not in caplog.text
+
+
+def test_replaced_job_that_fails_gets_no_reaction(served_directory, caplog):
+    key = Unique("report", until="leased", on_conflict="replace")
+
+    def replace_and_fail(name: str) -> None:
+        if name == "old":
+            task.options(unique=key).enqueue("new")
+            raise OSError("unreadable")
+
+    with closing(App(f"unix:{served_directory}/telha.sock")) as app:
+        task, seen = declare(app, replace_and_fail)
+        old = task.options(unique=key).enqueue("old")
         with app.worker() as worker:
             assert worker.wait_idle(TIMEOUT_SECS)
-        assert handle.record().dead_reason == "attempts"
-    assert reasons(seen) == (["attempts"] if may_enqueue else [])
-    for message in "will not follow a crash", "could not enqueue its on_dead job":
-        assert (message in caplog.text) != may_enqueue
+        assert (old.record().dead_reason, seen, worker.counters.total("dead")) == ("cancelled", [], 0)
+    assert "failed, and a newer job has replaced it: OSError" in caplog.text
 
 
-@pytest.mark.matrix
 def test_export_and_import(tmpfs_path):
     def run(*arguments, **options):
         result = CliRunner().invoke(telha, ["jobs", *map(str, arguments)], catch_exceptions=False, **options)
@@ -411,7 +431,6 @@ def test_export_and_import(tmpfs_path):
 
 PROGRAM = """
 import os
-import telha_queue
 from telha_queue import App
 
 app = App(os.environ["QUEUE"])
@@ -419,12 +438,8 @@ app = App(os.environ["QUEUE"])
 @app.task
 def mark_failed(name: str) -> None: ...
 
-options = {"on_dead": mark_failed} if hasattr(telha_queue.worker, "Death") else {}
-
-@app.task(process=os.environ["MODE"] == "process", **options)
+@app.task(process=os.environ["MODE"] == "process", on_dead=mark_failed)
 def parse(name: str) -> None:
-    if os.environ["MODE"] == "error":
-        raise OSError("unreadable")
     os._exit(9)
 
 if __name__ == "__main__":
@@ -437,15 +452,14 @@ if __name__ == "__main__":
 def work(postgres_url, tmp_path):
     """A function that runs `PROGRAM` and returns its exit code."""
 
-    def run(mode, source=ROOT):
-        environment = os.environ | {"QUEUE": postgres_url, "MODE": mode, "PYTHONPATH": str(source)}
+    def run(mode):
+        environment = os.environ | {"QUEUE": postgres_url, "MODE": mode}
         return subprocess.run([sys.executable, "program.py"], cwd=tmp_path, env=environment, check=False).returncode
 
     (tmp_path / "program.py").write_text(PROGRAM)
     return run
 
 
-@pytest.mark.matrix
 def test_reclaimer_guards_the_jobs_that_a_dead_worker_had_not_started(postgres_url, work):
     names = [letter * 5000 for letter in "abcd"]
     with closing(App(postgres_url)) as app:
@@ -460,31 +474,17 @@ def test_reclaimer_guards_the_jobs_that_a_dead_worker_had_not_started(postgres_u
     assert sorted((each[0], each[3]) for each in seen) == [(name, "poison") for name in names]
 
 
-@pytest.mark.matrix
-@pytest.mark.timeout(600)  # it may compile release 0.4.0
-@pytest.mark.parametrize("case", ["process", "early reclaim", "0.4.0 reaper", "0.4.0 worker"])
+@pytest.mark.parametrize("case", ["process", "early reclaim"])
 def test_real_crashes(postgres_url, work, case):
     with closing(App(postgres_url)) as app:
         task, seen = declare(app, max_attempts=1)
-        handle = task.enqueue("a")
+        task.enqueue("a")
         if case == "process":
             assert work("process") == 0
-        elif case == "early reclaim":
+        else:
             assert work("crash") == 9
             with app.worker(only="mark_failed"):
                 wait_until(lambda: seen)
             assert "the worker died" in seen[0][-1]
-        else:
-            crash(app, app.queue)
-            old = build_release("144b3ad6")
-            if case == "0.4.0 worker":
-                app.queue.release(handle.record())
-            else:
-                queue = f"telha_queue.connect({postgres_url!r}, clock=lambda: {app.queue.now_us() + 301_000_000})"
-                reap = f"import telha_queue; assert {queue}.reap_expired().dead == 1"
-                subprocess.run([sys.executable, "-c", reap], cwd=old, check=True)
-            assert work("error", old) == 0
-            assert [job.lease_generation for job in app.queue.list(kinds=GUARD_KIND)] == [0]
-            run_due(app.queue, app.tasks)
         [reaction] = app.queue.list(kinds="mark_failed")
-        assert reaction.headers["telha-dead-reason"] == ("attempts" if case == "0.4.0 worker" else "poison")
+        assert reaction.headers["telha-dead-reason"] == "poison"

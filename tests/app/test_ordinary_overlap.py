@@ -182,7 +182,6 @@ def run_with_retries(app, program):
         (collect_then_summarize, ITEMS),
         (await_in_turn, ITEMS),
         (wait_then_results, ITEMS),
-        (producer_in_a_group, ITEMS),
         (background_task, "abcde"),
         (background_gather, ITEMS),
     ],
@@ -193,6 +192,7 @@ def test_retry_repeats_only_the_failed_step(app, program, items):
     assert calls == Counter(items + "b")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("program", "steps"),
     [
@@ -204,6 +204,8 @@ def test_retry_repeats_only_the_failed_step(app, program, items):
         (undo_in_a_dependent_task, "a b undo"),
         # The task that has received the error starts the next chunk, just as `undo_after_collecting` starts its undo.
         (chunks_then_raise, "a b c d e f"),
+        # The consumer catches the error and returns, so its creator has received it when it starts the next one.
+        (producer_in_a_group, "a b c d e f"),
     ],
 )
 def test_step_whose_error_is_handled_does_not_run_again(app, program, steps):

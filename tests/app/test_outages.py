@@ -86,6 +86,7 @@ def test_first_calls_open_the_queue_once(live_app, monkeypatch):
     assert (len(opened), live_app.queue.ready_count()) == (1, 40)
 
 
+@pytest.mark.quick
 def test_failed_open_is_repeated_and_may_be_reentered():
     cache, queue = QueueCache(), object()
 
@@ -98,6 +99,7 @@ def test_failed_open_is_repeated_and_may_be_reentered():
         assert threads.submit(cache.get, "q", lambda: cache.get("q", lambda: queue)).result(TIMEOUT_SECS) is queue
 
 
+@pytest.mark.quick
 def test_time_in_the_queue_is_deducted(monkeypatch):
     now, periods, calls = 0, [], retry_period.QueuedCalls()
     monkeypatch.setattr(retry_period, "time", SimpleNamespace(monotonic=lambda: now))
@@ -150,7 +152,6 @@ def test_late_enqueue_does_not_join_a_new_write(live_app, monkeypatch):
     assert live_app.queue.ready_count() == 1
 
 
-@pytest.mark.matrix
 def test_blocking_timeouts_end_the_retries(postgres, monkeypatch, short_last_attempt):
     monkeypatch.setattr(Location, "open", lambda self: connect(self.address, patience_secs=3600))
     with Server() as server, closing(App(server.dsn)) as app:
@@ -163,7 +164,6 @@ def test_blocking_timeouts_end_the_retries(postgres, monkeypatch, short_last_att
             assert isinstance(raised.value.__cause__, ServerUnreachable)
 
 
-@pytest.mark.matrix
 def test_async_wait_ends_the_retries(postgres, short_last_attempt):
     async def main(server):
         async with connect_async(server.dsn, patience_secs=3600) as queue:
@@ -178,6 +178,7 @@ def test_async_wait_ends_the_retries(postgres, short_last_attempt):
         )
 
 
+@pytest.mark.quick
 def test_deadline_does_not_reach_other_tasks():
     both_started = asyncio.Barrier(2)
 

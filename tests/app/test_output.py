@@ -22,10 +22,11 @@ from telha_queue.errors import (
     NotEnded,
     StorageError,
 )
-from telha_queue.output import OutputReader
+from telha_queue.output import OutputDiscarded, OutputReader
 from telha_queue.render.workflows import has_rows
-from telha_queue.worker import output_writer, task
-from telha_queue.worker.execution.backoff import Backoff
+from telha_queue.tasks import output_writer
+from telha_queue.tasks.backoff import Backoff
+from telha_queue.worker import task
 from tests.output_events import surviving
 from tests.polling import wait_until
 
@@ -78,7 +79,6 @@ def test_reader_follows_a_running_job_across_a_retry(live_app, is_async):
         next(handle.output())
 
 
-@pytest.mark.matrix
 def test_process_task_resumes_from_its_checkpoint(live_app, monkeypatch):
     monkeypatch.setattr(spell.limits, "backoff", Backoff(0.01, None, None))
     job = spell.enqueue(live_app.queue, live_app.scope)
@@ -121,6 +121,7 @@ def test_output_is_stored_before_the_handler_completes_its_job(app):
         assert surviving(handle.output()) == [*range(2500)]
 
 
+@pytest.mark.quick
 def test_lost_lease_stores_nothing_and_spares_its_batch(app):
     @app.task(output=str, batch=2)
     def echo(text: list[str]) -> None:
@@ -133,7 +134,8 @@ def test_lost_lease_stores_nothing_and_spares_its_batch(app):
         assert ([*lost.output()], [*kept.output()], kept.result(0)) == ([], [Item(1, "b\n")], None)
 
 
-def test_oldest_items_go_but_resets_stay(app, monkeypatch):
+@pytest.mark.quick
+def test_reader_is_told_that_the_oldest_items_have_gone(app, monkeypatch):
     monkeypatch.setattr(output_writer, "MAX_OUTPUT_BYTES", 100_000)
 
     @app.task(output=str)
@@ -143,12 +145,16 @@ def test_oldest_items_go_but_resets_stay(app, monkeypatch):
 
     with app.testing():
         (handle := flood.enqueue()).result(60)
-        reset, *items = handle.output(after=1)
-    assert reset == Reset(501, 0)
+        events = handle.output(after=1)
+        assert next(events) == Reset(501, 0)
+        with pytest.raises(OutputDiscarded, match=r"positions 502 to (\d+) .* after=\1") as discarded:
+            next(events)
+        items = [*handle.output(after=discarded.value.after)]
     assert 70 < len(items) < 100
     assert [int(item.value) for item in items] == [*range(500 - len(items), 500)]
 
 
+@pytest.mark.quick
 def test_write_with_an_unknown_outcome_is_repeated_without_duplicates(app, monkeypatch):
     def commit_and_fail(*args):
         monkeypatch.undo()
@@ -219,9 +225,10 @@ def test_outage_neither_blocks_an_emit_nor_times_out_a_handler_that_has_returned
     with app.testing(), app.worker():
         handle = flood.enqueue()
         wait_until(lambda: handle.record().ended_at)
-        assert (handle.result(0), [*handle.output()][-1]) == (None, Item(51, "end"))
+        assert (handle.result(0), [*handle.output(after=50)]) == (None, [Item(51, "end")])
 
 
+@pytest.mark.quick
 def test_batch_that_has_dropped_items_does_not_complete_late(app):
     @app.task(output=str, batch=2, batch_wait_secs=60)
     def late(text: list[str]) -> None:

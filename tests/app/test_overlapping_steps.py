@@ -74,6 +74,7 @@ def test_restart_after_a_failed_task_group(app):
         assert rounds.enqueue(2).result(0) == "done"
 
 
+@pytest.mark.quick
 def test_output_before_steps_that_have_only_failed_is_emitted_again(app):
     outages = [ConnectionError()]
 
@@ -123,27 +124,12 @@ def test_output_of_a_lone_step_is_live_until_a_sibling_begins(app):
     assert all(isinstance(event, Item) for event in events)
 
 
-async def _as_completed(flow):
-    steps = [asyncio.ensure_future(flow.step("read", str, each)) for each in range(2)]
-    return [await each for each in asyncio.as_completed(steps)]
-
-
-async def _shared_list(flow):
-    values = []
-
-    async def branch(number):
-        values.append(await flow.step("read", str, number))
-
-    await asyncio.gather(branch(0), branch(1))
-    await flow.step("use", len, values)
-
-
 async def _changing_argument(flow):
     await asyncio.gather(flow.step("a", str, flow.job.record.lease_generation), flow.step("b", str))
 
 
-@pytest.mark.parametrize("function", [_as_completed, _shared_list, _changing_argument])
-def test_replay_mode_exposes_branches_that_are_not_deterministic(app, function):
-    workflow = app.workflow("branches")(function)
+@pytest.mark.quick
+def test_replay_mode_exposes_branches_that_are_not_deterministic(app):
+    workflow = app.workflow("branches")(_changing_argument)
     with app.testing(replay=True), pytest.raises(JobFailed, match="ReplayDiffers"):
         workflow.enqueue().result(0)

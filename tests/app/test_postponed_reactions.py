@@ -3,7 +3,6 @@
 import json
 import sys
 from contextlib import ExitStack, closing, contextmanager, suppress
-from types import SimpleNamespace
 
 import pytest
 from click.testing import CliRunner
@@ -19,7 +18,6 @@ from telha_queue.facade.operations import Permission
 from telha_queue.job import Failure, JobSpec
 from telha_queue.membership import GUARDED
 from telha_queue.model.postponed_rows import FAMILIES, JOBS_FAMILY, PAYLOADS_FAMILY
-from telha_queue.server import session
 from telha_queue.server.tokens import Tokens
 from telha_queue.shared.validation import _transaction_size
 from telha_queue.testing import WorkerLost, run_due
@@ -78,7 +76,6 @@ def test_reactions_survive_a_restart_and_a_purge_and_keep_the_limit(live_app):
     assert rows(queue) == [0, 0]
 
 
-@pytest.mark.matrix(keep=["directory-parse_async", "postgresql-parse"])
 @pytest.mark.parametrize("function", [parse, parse_async])
 def test_running_workers_enqueue_each_reaction_once(live_app, monkeypatch, function):
     monkeypatch.setattr(postponed, "MAX_PAUSE_SECS", postponed.MIN_PAUSE_SECS)
@@ -126,6 +123,7 @@ def test_refused_guard_notices_a_crash_and_holds_back_a_bulk_purge(live_app):
     assert ([each[0] for each in seen], reasons(seen), rows(queue)) == (["bad"], ["poison"], [0, 0])
 
 
+@pytest.mark.quick
 def test_refused_guard_is_enqueued_once_there_is_room_and_retention_waits_for_it(app):
     task, seen = declare(app, max_attempts=1)
     with app.testing(config=QueueConfig(purge_after_secs=60)) as queue:
@@ -161,6 +159,7 @@ def test_refused_guard_of_a_job_that_did_not_die_is_removed(app, ending):
     assert seen == []
 
 
+@pytest.mark.quick
 def test_failure_dismisses_a_refused_guard(app):
     task, _ = declare(app, max_attempts=1)
     with app.testing() as queue, full_backlog(app, kinds=GUARD_KIND):
@@ -170,6 +169,7 @@ def test_failure_dismisses_a_refused_guard(app):
         assert (len(queue.list(kinds="mark_failed")), rows(queue)) == (1, [0, 0])
 
 
+@pytest.mark.quick
 def test_postponement_dismisses_the_guard(app):
     task, seen = declare(app, max_attempts=1)
     with app.testing() as queue:
@@ -284,7 +284,6 @@ def test_payload_of_the_maximum_size(app):
     assert reasons(seen) == ["attempts"]
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("max_attempts", [1, 5])
 def test_payload_larger_than_a_transaction(app, max_attempts):
     task, seen = declare(app, lambda name: 1 / 0, max_attempts=max_attempts)
@@ -295,7 +294,6 @@ def test_payload_larger_than_a_transaction(app, max_attempts):
     assert reasons(seen) == ["attempts"]
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("spare_bytes", [-1, 0, 300])
 @pytest.mark.parametrize("ending", ["failure", "crash", "crash with a refused guard", "purge"])
 def test_payload_as_large_as_a_transaction_is_postponed(app, caplog, ending, spare_bytes):
@@ -318,7 +316,6 @@ def test_payload_as_large_as_a_transaction_is_postponed(app, caplog, ending, spa
     assert "could not enqueue its on_dead job: " not in caplog.text
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("function", [parse, parse_async])
 def test_reaction_larger_than_a_transaction_survives_a_purge(large_payloads, live_app, function):
     task, seen = declare(live_app, function, max_attempts=1)
@@ -331,7 +328,6 @@ def test_reaction_larger_than_a_transaction_survives_a_purge(large_payloads, liv
     assert ([len(each[0]) for each in seen], rows(live_app.queue)) == ([len(name)], [0, 0])
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("is_interrupted", [False, True])
 def test_oversized_reaction_is_stored_with_the_failure(app, monkeypatch, caplog, is_interrupted):
     task, seen = declare(app, max_attempts=1)
@@ -480,16 +476,3 @@ def test_rows_grant_no_more_than_their_jobs(with_token, family, permissions, may
         assert is_allowed(call, app.scope.key) == expected
         assert not is_allowed(call, Scope.named("other").key)
     assert not is_allowed(app.queue.data(family).scan, b"")
-
-
-def test_server_that_denies_the_rows_loses_only_refused_reactions(with_token, monkeypatch, caplog):
-    monkeypatch.setattr(session, "postponed_rows", SimpleNamespace(FAMILIES=()))  # as in release 0.5.0
-    app, owner = with_token(LEASE, ENQUEUE, READ)
-    task, seen = declare(app, max_attempts=1)
-    for kind in GUARD_KIND, "mark_failed":
-        handle = task.enqueue("bad")
-        with full_backlog(owner, kinds=kind):
-            assert app.worker().run(until_idle=True) == 0
-        assert (handle.record().dead_reason, reasons(seen)) == ("attempts", ["attempts"])
-    assert "could not enqueue its on_dead job: " in caplog.text
-    assert "upgrade the server to 0.6.0" in caplog.text

@@ -59,7 +59,7 @@ def check_every_way(app: App) -> None:
         with pytest.raises(IdempotencyConflict):
             enqueue([Line(sku="a", count=2)])
     spec = keyed.spec([Line(sku="a")], NOTE)
-    *others, same = queue.enqueue_many(scope, [keyed.spec([], NOTE), JobSpec._make(spec), spec])
+    *others, same = queue.enqueue_many(scope, [keyed.spec([], NOTE), JobSpec._make(spec), spec], atomic=False)
     assert [*map(type, others)] == [IdempotencyConflict] * 2
     assert (same.job_id, same.is_new) == (first.job_id, False)
     assert [job.payload for job in queue.list(scope)] == [STORED]
@@ -77,11 +77,13 @@ def test_same_call_gets_the_holder(live_app: App) -> None:
     check_every_way(live_app)
 
 
+@pytest.mark.quick
 def test_same_call_gets_the_holder_in_a_test(app: App) -> None:
     with app.testing():
         check_every_way(app)
 
 
+@pytest.mark.quick
 def test_workflow_starts_the_holder(app: App) -> None:
     keyed = app.task(ship).options(idempotency_key="k", scope="other")
 
@@ -97,6 +99,7 @@ def test_workflow_starts_the_holder(app: App) -> None:
         assert [order.enqueue(sku).result(60) for sku in "ab"] == [str(first.job_id), "conflict"]
 
 
+@pytest.mark.quick
 def test_modified_spec_keeps_its_scope_and_decoder(app: App) -> None:
     task = app.task(save)
 
@@ -141,7 +144,7 @@ def test_failed_read_does_not_hide_the_stored_jobs_of_a_batch(app: App, monkeypa
     keyed = app.task(save).options(idempotency_key="k")
     with app.testing() as queue:
         monkeypatch.setattr(queue, "get_by_idempotency_key", fail)
-        stored, unknown = queue.enqueue_many(app.scope, [keyed.spec({"a": 1}), keyed.spec({})])
+        stored, unknown = queue.enqueue_many(app.scope, [keyed.spec({"a": 1}), keyed.spec({})], atomic=False)
         assert (stored.is_new, type(unknown)) == (True, TooBusy)
 
 
@@ -152,7 +155,8 @@ def test_token_that_cannot_read_keeps_the_conflict(served_directory) -> None:
         assert keyed.enqueue({"a": 1, "b": 2}).job_id == keyed.enqueue({"a": 1, "b": 2}).job_id
         with pytest.raises(IdempotencyConflict):
             keyed.enqueue({"b": 2, "a": 1})
-        assert isinstance(app.queue.enqueue_many(app.scope, [keyed.spec({"b": 2, "a": 1})])[0], IdempotencyConflict)
+        [refused] = app.queue.enqueue_many(app.scope, [keyed.spec({"b": 2, "a": 1})], atomic=False)
+        assert isinstance(refused, IdempotencyConflict)
 
 
 def test_holder_may_be_uncommitted(postgres, postgres_url) -> None:

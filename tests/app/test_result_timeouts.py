@@ -9,6 +9,8 @@ import pytest
 from telha_queue import App
 from telha_queue.errors import NotEnded, PermissionDenied
 
+pytestmark = pytest.mark.quick
+
 
 def notes(job) -> str:
     with pytest.raises(NotEnded) as blocking:

@@ -4,8 +4,12 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+import pytest
+
 from telha_queue import App, JobState, Unique
 from telha_queue.worker import periodic
+
+pytestmark = pytest.mark.quick
 
 
 def test_daily_reminder_is_sent_once_a_day(tmp_path):

@@ -11,11 +11,12 @@ from unittest.mock import AsyncMock, patch
 
 import pytest
 
-from telha_queue import App, AsyncFlow
+from telha_queue import AsyncFlow
 from telha_queue.errors import ConfigError, JobFailed
-from telha_queue.testing import run_due
 from telha_queue.worker import Retry
 from tests.polling import TIMEOUT_SECS
+
+pytestmark = pytest.mark.quick
 
 with_and_without_replay = pytest.mark.parametrize("replay", [False, True])
 
@@ -41,6 +42,7 @@ def test_changed_input_takes_the_step_at_its_position(app, others):
         return next(numbers)
 
     async def body(flow):
+        flow.changed("add")
         buffer = await flow.step("open", list)
         return [await asyncio.create_task(flow.step("add", add, buffer)) for _ in range(4)]
 
@@ -135,21 +137,11 @@ def test_unordered_branches_get_their_own_values_in_any_order(app, replay, order
     assert sorted(billed) == inputs
 
 
-def test_branches_in_another_order_name_the_option_that_resumes_them(app, caplog):
+def test_branches_in_another_order_get_their_own_values(app, monkeypatch):
+    monkeypatch.setattr("telha_queue.workflows.overlap.stored.STALL_SECS", 0.02)
     orders = iter(["abcabc"])
     function = taking_turns(lambda: [*next(orders, "cbacba")], "{}+".format)
-    workflow = app.workflow("flow", max_attempts=1)(function)
-    with app.testing() as queue:
-        handle = workflow.enqueue()
-        with pytest.raises(JobFailed) as failure:
-            handle.result(3600)
-        assert "unordered_branches=True" in failure.value.error
-        assert "different input" in next(each for each in caplog.messages if "unordered_branches=True" in each)
-        queue.retry(app.scope, handle.job_id)
-        deployed = App("unused")
-        deployed.workflow("flow", unordered_branches=True)(function)
-        run_due(queue, tasks=deployed.tasks, scope=app.scope)
-        assert handle.result(3600) == ["a++", "b++", "c++"]
+    assert result_of(app, function) == ["a++", "b++", "c++"]
 
 
 @pytest.mark.parametrize(("value", "message"), [(1, "True or False"), (True, "needs async def")])
@@ -216,18 +208,18 @@ def test_step_may_run_in_another_loop_while_the_workflows_loop_is_blocked(app, r
     assert result_of(app, function, replay) == [1, 2]
 
 
-def test_steps_of_two_loops_cannot_overlap(app):
+def test_steps_of_two_loops_may_overlap(app):
     has_called = threading.Event()
 
     async def call(flow):
         asyncio.get_running_loop().call_soon(has_called.set)
-        await flow.step("b", int)
+        return await flow.step("b", int)
 
     async def function(flow):
-        await asyncio.gather(flow.step("a", has_called.wait, TIMEOUT_SECS), asyncio.to_thread(asyncio.run, call(flow)))
+        in_other_loop = asyncio.to_thread(asyncio.run, call(flow))
+        return await asyncio.gather(flow.step("a", has_called.wait, TIMEOUT_SECS), in_other_loop)
 
-    with pytest.raises(JobFailed, match="another event loop"):
-        result_of(app, function)
+    assert result_of(app, function) == [True, 0]
 
 
 def test_error_of_a_task_that_is_never_awaited_is_logged(app, caplog):

@@ -45,6 +45,7 @@ def test_worker_returns_typed_results_and_failures(live_app: App) -> None:
     assert (done.record().state, done.scope) == (JobState.COMPLETED, Scope.named("app"))
 
 
+@pytest.mark.quick
 def test_calling_a_task_calls_its_function(app: App) -> None:
     @app.task()
     async def double(number: int) -> int:
@@ -57,6 +58,7 @@ def test_calling_a_task_calls_its_function(app: App) -> None:
         current_job()
 
 
+@pytest.mark.quick
 def test_wrong_arguments_are_rejected_before_the_queue_is_opened(app: App) -> None:
     task = app.task()(add)
     with pytest.raises(TypeError, match="missing a required argument: 'a'"):
@@ -67,6 +69,7 @@ def test_wrong_arguments_are_rejected_before_the_queue_is_opened(app: App) -> No
         task.options(delay=3)
 
 
+@pytest.mark.quick
 def test_options_apply_to_a_copy(app: App) -> None:
     task = app.task(priority=7, max_attempts=2, codec=JSON)(add)
     with app.testing():
@@ -225,3 +228,15 @@ def test_enqueue_joins_the_applications_transaction(postgres_url: str, postgres)
         assert [job.job_id for job in app.queue.list()] == [committed.job_id] != [rolled_back.job_id]
     with app.testing():
         assert task.using(connection).enqueue(2).result(0) == 3
+
+
+def test_stored_traceback_starts_at_the_handler(app):
+    @app.task(max_attempts=1, output=str)
+    def fail() -> None:
+        raise ValueError("declined")
+
+    with app.testing() as queue:
+        fail.enqueue()
+        [job] = queue.run_due()
+    assert job.last_error.count('File "') == 1
+    assert f'File "{__file__}"' in job.last_error

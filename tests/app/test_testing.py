@@ -21,6 +21,7 @@ def echo(number: int) -> int:
     return number
 
 
+@pytest.mark.quick
 def test_each_block_has_its_own_queue(app: App) -> None:
     task = app.task()(echo)
     with app.testing() as outer:
@@ -34,6 +35,7 @@ def test_each_block_has_its_own_queue(app: App) -> None:
         outer.list()
 
 
+@pytest.mark.quick
 def test_result_moves_the_clock_no_further_than_needed_or_allowed(app: App, clock: ManualClock) -> None:
     task = app.task()(echo)
     with app.testing(clock=clock):
@@ -45,6 +47,7 @@ def test_result_moves_the_clock_no_further_than_needed_or_allowed(app: App, cloc
         assert clock() == START_US + 100_000_000
 
 
+@pytest.mark.quick
 def test_expiry_applies(app: App) -> None:
     task = app.task()(echo)
     with app.testing() as queue:

@@ -19,6 +19,7 @@ def one() -> int:
     return 1
 
 
+@pytest.mark.quick
 def test_options_give_the_same_spec(app: App):
     task = app.task(one)
     modern = task.options(not_before=START, expires_at=START, delay_secs=HOUR, expires_secs=HOUR / 7200)
@@ -42,12 +43,14 @@ def test_worker_and_unique_keys(live_app: App):
         assert worker.stop(HOUR)
 
 
+@pytest.mark.quick
 def test_app_settings(tmp_path):
     App(tmp_path, patience_secs=HOUR).task(batch=2, batch_wait_secs=HOUR)(lambda: None)
     with pytest.raises(ConfigError, match="at least 0, not -3600"):
         App(tmp_path, patience_secs=-HOUR)
 
 
+@pytest.mark.quick
 def test_backoff(app: App):
     @app.task(backoff_base_secs=HOUR, backoff_cap_secs=2 * HOUR)
     def fail() -> None:

@@ -13,7 +13,6 @@ import pytest
 PROGRAM = Path(__file__).with_name("typed_program.py")
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("checker", ["mypy", "pyright"])
 def test_checker_rejects_exactly_the_marked_lines(checker: str, tmp_path: Path) -> None:
     pytest.importorskip(checker, reason="install the typecheck extra")

@@ -9,6 +9,8 @@ from telha_queue import Flow
 from telha_queue.worker import JSON
 from tests.polling import TIMEOUT_SECS
 
+pytestmark = pytest.mark.quick
+
 
 def warnings_at_start(app, caplog):
     with app.testing(), app.worker():

@@ -12,6 +12,8 @@ from telha_queue.config import TRACE_HEADERS
 from telha_queue.errors import InvalidType
 from telha_queue.testing import run_due
 
+pytestmark = pytest.mark.quick
+
 
 def test_iterable_passes_through_every_part_of_a_workflow(app):
     def same(numbers: Iterable[int]) -> Iterable[int]:

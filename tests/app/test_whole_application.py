@@ -46,6 +46,7 @@ def hooked():
     return app, read, calls
 
 
+@pytest.mark.quick
 def test_block_opens_the_resources_once(hooked):
     app, read, calls = hooked
     with app.testing():
@@ -55,6 +56,7 @@ def test_block_opens_the_resources_once(hooked):
     assert calls == ["open", "around", "around", "close"]
 
 
+@pytest.mark.quick
 def test_arguments_replace_the_defaults(hooked):
     app, read, calls = hooked
     with app.testing(lifespan={"db": lambda: (yield "fake")}, middleware=[], rules=ErrorRules()):
@@ -64,6 +66,7 @@ def test_arguments_replace_the_defaults(hooked):
     assert calls == []
 
 
+@pytest.mark.quick
 def test_location_is_looked_up_on_first_use(tmpfs_path):
     locate = Mock(return_value=f"unix:{tmpfs_path}/none.sock")
     app = App(locate, patience_secs=0.01)
@@ -92,7 +95,7 @@ def test_workflow_spans_workers_and_a_producer_without_its_code(live_app):
 
     producer = App(live_app._source.location.address, config=live_app._config)
     try:
-        run = asyncio.run(producer.enqueue_async("embed_all", {"receipts": [RECEIPT], "data": b"\xff"}, priority=3))
+        run = asyncio.run(producer.enqueue_async("embed_all", {"receipts": [RECEIPT], "data": "_w=="}, priority=3))
         with live_app.worker(only="embed", worker_id="gpu") as worker:
             assert worker.wait_idle(TIMEOUT_SECS)
             assert (run.record().lease_generation, run.record().priority) == (0, 3)

@@ -12,6 +12,8 @@ from telha_queue import App, AsyncFlow, Flow
 from telha_queue.errors import JobFailed
 from telha_queue.testing import run_due
 
+pytestmark = pytest.mark.quick
+
 T = TypeVar("T", bound=BaseModel)
 
 

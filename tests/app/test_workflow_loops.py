@@ -2,10 +2,11 @@
 
 import pytest
 
-from telha_queue import AsyncFlow, Flow, JobSpec, JobState
+from telha_queue import App, AsyncFlow, Flow, JobSpec, JobState
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import InvalidArgument, JobFailed
 from telha_queue.model.workflow_rows import Rows
+from telha_queue.testing import run_due
 from telha_queue.worker import Permanent
 from telha_queue.workflows import control, replay, retention
 from tests.output_events import surviving
@@ -47,7 +48,6 @@ def check_every_call(app, monkeypatch, late_secs=0.05):
     assert surviving(run.output()) == [1, 0.5]
 
 
-@pytest.mark.matrix
 def test_every_call_at_every_location(live_app, monkeypatch):
     check_every_call(live_app, monkeypatch)
 
@@ -74,6 +74,7 @@ def test_restart_leaves_only_its_arguments(app, monkeypatch, is_interrupted):
         assert len(app.queue.data(STEPS_FAMILY).scan()) == 1
 
 
+@pytest.mark.quick
 def test_retry_keeps_the_restart(app):
     calls = []
 
@@ -94,6 +95,7 @@ def test_retry_keeps_the_restart(app):
     assert calls == [0, 1, 1]
 
 
+@pytest.mark.quick
 def test_parameter_can_become_required_after_a_restart(app):
     @app.workflow()
     def loop(flow, size=0):
@@ -103,14 +105,16 @@ def test_parameter_can_become_required_after_a_restart(app):
         run = loop.enqueue()
         queue.run_due()
 
-        @app.workflow()
-        def loop(flow, size):
+        @(deployed := App("unused")).workflow("loop")
+        def required(flow, size):
             return flow.wait("go") and size
 
         run.signal("go")
+        run_due(queue, deployed.tasks)
         assert run.result(0) == 1
 
 
+@pytest.mark.quick
 def test_restart_must_be_awaited(app):
     @app.workflow()
     async def loop(flow: AsyncFlow) -> None:
@@ -128,7 +132,6 @@ def test_long_history_is_reported_once(app, monkeypatch, caplog):
     assert caplog.text.count("call flow.restart") == 1
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("live_app", ["directory"], indirect=True)
 @pytest.mark.parametrize("is_async", [False, True])
 @pytest.mark.parametrize("ending", ["stop", "cancel", "timeout"])

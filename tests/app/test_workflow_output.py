@@ -8,6 +8,8 @@ from telha_queue import current_job
 from telha_queue.worker import Permanent
 from tests.output_events import surviving
 
+pytestmark = pytest.mark.quick
+
 
 def say(text, error=None):
     current_job().emit(text)

@@ -8,8 +8,8 @@ import pytest
 from pydantic import BaseModel, Field, FilePath, FutureDate, field_validator
 
 from telha_queue.errors import ConfigError, JobFailed
+from telha_queue.tasks.codecs.typed import format_of
 from telha_queue.worker import BadPayload, Permanent, Released
-from telha_queue.worker.typed import format_of
 from tests.polling import TIMEOUT_SECS
 
 
@@ -109,6 +109,7 @@ def test_accepted_values_stay_valid(live_app, tmp_path):
         assert run.result(TIMEOUT_SECS)
 
 
+@pytest.mark.quick
 def test_accepted_value_must_still_have_its_type():
     assert format_of(FutureDate).decode_accepted(b'"2001-02-03"') == date(2001, 2, 3)
     for annotation in FutureDate, IPv4Address, Section:
@@ -126,12 +127,14 @@ class Charge(BaseModel):
     due: FutureDate | None = None
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("other", [int, Refund])  # a model that is used twice becomes a reference
 def test_waived_check_does_not_change_the_member_of_a_union(other):
     typed = format_of(tuple[FutureDate, Refund | Charge, other | None])
     assert typed.decode_accepted(b'["2001-02-03", {"amount": 5}, null]')[1] == Charge(amount=5)
 
 
+@pytest.mark.quick
 def test_check_in_a_union_is_waived_only_if_the_member_is_certain():
     overdue = b'{"amount": 5, "due": "2001-02-03"}'
     assert format_of(int | Charge).decode_accepted(overdue).due == date(2001, 2, 3)

@@ -68,6 +68,7 @@ def test_async_workflow_receives_a_repeated_signal_once(live_app: App) -> None:
         assert sorted(run.result(TIMEOUT_SECS)) == ["ada", "bob", "votes"]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("from_step", "repeated"), [(None, ["b"]), ("a", ["a", "b"]), (1, ["a", "b"])])
 def test_retry_resumes_at_the_failed_or_an_earlier_step(app: App, from_step, repeated: list[str]) -> None:
     calls = []
@@ -114,7 +115,6 @@ def test_backoff_counts_from_the_last_stored_step(app: App) -> None:
     assert [(after - before) / 1e6 for before, after in pairwise(times_us)] == [1, 2, 0, 1, 2]
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(("limit_mib", "value_mib"), [(1, 1), (32, 16)], ids=["payload limit", "transaction limit"])
 def test_value_beyond_either_size_limit_is_invalid(limit_mib: int, value_mib: int) -> None:
     app = App("unused", config=QueueConfig(max_payload_bytes=limit_mib << 20))
