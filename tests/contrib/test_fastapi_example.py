@@ -76,6 +76,7 @@ def test_accepts_and_reports_progress_and_result(example, client):
     assert client.get(url).json() == expected | {"result": COUNTS, "error": None}
 
 
+@pytest.mark.quick
 def test_rejections_and_failure(example, client):
     queue, key = example["jobs"].queue, {"Idempotency-Key": "a"}
     first, repeated = (client.post("/counts", json=DOCUMENT, headers=key).json() for _ in range(2))
@@ -94,7 +95,6 @@ def test_rejections_and_failure(example, client):
 
 
 @pytest.mark.parametrize("method", ["enqueue", "get"])
-@pytest.mark.matrix
 def test_slow_queue_does_not_block_the_event_loop(example, client, monkeypatch, method):
     url = client.post("/counts", json=DOCUMENT).headers["Location"]
     engine, entered, resume = example["jobs"].queue._engine, threading.Event(), threading.Event()
@@ -132,7 +132,6 @@ def processes(location):
         )
 
 
-@pytest.mark.matrix
 def test_with_uvicorn_and_worker(example, processes):
     base_url, start_web, start_worker = processes
     start_web(), start_worker()
@@ -142,7 +141,6 @@ def test_with_uvicorn_and_worker(example, processes):
         assert client.get(url).json()["result"] == COUNTS
 
 
-@pytest.mark.matrix
 def test_answer_is_exact_after_killing_the_worker_and_the_web_server(processes, browser, monkeypatch):
     monkeypatch.setenv("TELHA_JOBS_BACKOFF_BASE_SECS", "1")
     base_url, start_web, start_worker = processes
@@ -162,7 +160,6 @@ def test_answer_is_exact_after_killing_the_worker_and_the_web_server(processes, 
         assert page.text_content("#answer") == "Answer 2 to <b>Why?</b> " + "It depends on whom you ask. " * 8
 
 
-@pytest.mark.matrix
 def test_stop_button_interrupts_the_model(example, processes, browser, monkeypatch):
     interrupted = threading.Event()
 

@@ -10,7 +10,12 @@ package first, or it gets "No such transport: telha". A program that forks for e
 
 The rules below supplement the guide, docs/guides/celery.md.
 
+Every process needs the same TELHA_JOBS_* variables for the queue's settings that cannot be stored, such as
+`durability`. An application that sets the option `scope` must be passed to Flower with -A. Airflow takes the options in
+its section [celery_broker_transport_options].
+
 Job states:
+- Rescheduling a job replaces its task's ETA. A revoked task's job stays pending until it is due.
 - A prefetched task's job has the note "prefetched". Within half a second of its start, the note is "running" and
   `progress_text` is "started". `telha workers` lists each worker by its `-n` name, with its pool's size and tasks.
 - A completed job's result has the `state` SUCCESS, RETRY, REPLACED, IGNORED or REVOKED. A success has up to 256
@@ -32,7 +37,7 @@ Redelivery:
   kills workers from those prefetched with it.
 - If no worker is running, the reaper returns messages after the queue's backoff, which `backoff_cap_secs` bounds.
 - Without `acks_late`, a task's start is recorded first, so that only an operator's retry runs it again. It is reaped
-  only after ten times `lease_ttl_secs`. The next worker marks it dead, but one from before 0.2.0 runs it again.
+  only after ten times `lease_ttl_secs`. The next worker marks it dead.
 - A prefork worker records the start when a process is ready for the task, just before it sends the task there. It
   foresees `worker_max_memory_per_child` from the process's peak memory in /proc. Without /proc, or if the process takes
   over five seconds to exit, a kill during its replacement can make one waiting task dead.
@@ -42,7 +47,12 @@ When a write fails, after `patience_secs` or at once on a full disk:
 - The worker keeps trying to record an outcome. If the lease expires first, the task counts as interrupted.
 - A result that was not stored stays PENDING, its job is dead and its chord fails.
 
-Limits:
+Limits and priorities:
+- The message header `telha_cost` sets a job's cost under a `cost_rate` limit. `self.retry()` keeps it and
+  `telha_group`.
+- Under an `ordered` limit, `self.retry()` puts the task behind the others of its group. To keep the order, retry in a
+  loop inside the task.
+- An urgent task cannot overtake those that a worker has prefetched. `worker_prefetch_multiplier = 1` reduces them.
 - `running`, `rate` and `cost_rate` count leases, so a worker stops prefetching within five seconds once such a limit
   matches one of its queues. A task that Celery's own `rate_limit` delays is already leased. A killed worker's tasks
   keep their slots until their leases end.
@@ -52,6 +62,10 @@ Limits:
   PayloadTooLarge in `delay()`, and a larger result fails its task, normally with `EncodeError`.
 
 Results:
+- Without `patience_secs`, a `retry_policy` in `result_backend_transport_options` sets how long the backend retries an
+  unreachable queue, up to a day.
+- Give `self.retry()` a `countdown` of a few seconds. Celery publishes the retry before it stores the state RETRY, which
+  overwrites the result of an attempt that has finished in between. The same happens on Redis.
 - `result_expires=None` keeps results. With Celery 5.7, `result_failure_expires` sets another lifetime for failures.
   Storing results also deletes expired ones, so beat is not needed for that.
 - With the "rpc://" backend, each reply is a job. One that is unread after `result_expires` is dead until it is purged,
@@ -61,6 +75,10 @@ Results:
   for any result.
 
 Chords:
+- The results of all header tasks together must fit in one message. With the backend's option
+  `result_chord_ordered=False`, the body receives them in the order in which the tasks finished.
+- After a header task fails, the body's error callbacks run once, and the chord's `get()` may raise that task's own
+  exception. A chord whose body is a group cannot be resumed, because Celery revokes that group's tasks.
 - A redelivered header task is counted once, and header tasks may set `ignore_result`.
 - A header that is a generator is published as it is produced, and each group that it yields gives the body one list of
   results, in order. Celery flattens the groups in a list, and `chord(header, body) | task` turns a generator into a
@@ -73,6 +91,8 @@ Chords:
   task is redelivered.
 
 Remote control:
+- `inspect scheduled` and `query_task` examine the first 10,000 pending tasks of each queue, and report about 800.
+- Each event costs one write for each process that listens to events.
 - Control messages and events wait for a busy consumer. After 30 seconds without a heartbeat, or 10 minutes for a
   `Broadcast` queue, it receives no more, and other workers delete the rest. A worker also misses heartbeats while a
   task holds the GIL or does not yield in a green pool.

@@ -10,15 +10,14 @@ import weakref
 from collections import UserList, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from functools import cache, wraps
+from functools import wraps
 from importlib import import_module
 from inspect import currentframe
-from inspect import signature as signature_of
 from itertools import islice
 from traceback import walk_stack
 from typing import Any
 
-from celery import canvas, exceptions, group, maybe_signature, states
+from celery import exceptions, group, maybe_signature, states
 from celery.app.task import Context
 from celery.backends.base import KeyValueStoreBackend
 from celery.result import AsyncResult, GroupResult, ResultSet, allow_join_result, result_from_tuple
@@ -32,7 +31,6 @@ from telha_queue.contrib.celery.chords import KEEP_SECS, Chord, Contents
 from telha_queue.contrib.celery.leases import log
 from telha_queue.contrib.celery.location import DEFAULT_PATIENCE_SECS, Location
 from telha_queue.contrib.celery.store import ExpiringStore
-from telha_queue.contrib.private_names import expect_names, warn_of_missing
 from telha_queue.errors import PayloadTooLarge, StorageError, StoreClosed, TooBusy
 
 import_module("telha_queue.contrib.celery.transport")  # so that each forked publisher does not import it
@@ -57,7 +55,6 @@ class Backend(KeyValueStoreBackend):
 
     def __init__(self, app: Any = None, url: str | None = None, **kwargs: Any) -> None:
         super().__init__(app=app, url=url, **kwargs)
-        _check_private_names()
         self._location = Location.parse(url)
         self._location.preload()
         options = app.conf.result_backend_transport_options
@@ -311,17 +308,6 @@ class Backend(KeyValueStoreBackend):
 
     def _chord(self, group_id: str) -> Chord:
         return Chord(self._store("celery.chords"), self.get_key_for_chord(group_id), self._chord_secs)
-
-
-@cache
-def _check_private_names() -> None:
-    expect_names(KeyValueStoreBackend, "_encode", otherwise="Celery results with non-ASCII text take more space")
-    expect_names(KeyValueStoreBackend, "_set_with_state", otherwise="Celery's failures expire like other results")
-    delay = "a Celery chord reads all of a generator before its first task starts"
-    expect_names(group, "_app", otherwise=delay)
-    run = getattr(canvas.chord, "run", None)
-    if run is None or "header" not in signature_of(run).parameters:  # see `_header_being_run`
-        warn_of_missing("chord.run(header)", delay)
 
 
 def _retry_secs(policy: Mapping[str, Any]) -> float:

@@ -22,7 +22,6 @@ from telha_queue.contrib.celery.overflow import Overflow, continues_accepted_wor
 from telha_queue.contrib.celery.periodic import Periodic
 from telha_queue.contrib.celery.revocations import Revocations
 from telha_queue.contrib.celery.subscription import Callback
-from telha_queue.contrib.private_names import expect_names
 from telha_queue.errors import BacklogFull, ConfigError, JobError
 from telha_queue.facade import arguments as check
 from telha_queue.limits import MAX_COST
@@ -38,7 +37,6 @@ class Channel(virtual.Channel):
     """A channel. It inherits the declaration of exchanges, and replaces routing and consuming."""
 
     def __init__(self, connection: Any, **kwargs: Any) -> None:
-        expect_names(virtual.Channel, "_new_queue", "_size", "_purge", otherwise="kombu cannot manage its queues")
         self._queue: Queue = connection.open_queue()
         super().__init__(connection, **kwargs)
         self._options: Options = connection.options

@@ -174,9 +174,6 @@ class Chord:
         return sum(1 for _ in self._store.items(self._prefix + suffix))
 
     def _count_repeats(self) -> int:
-        """Count the further places of signatures that the header lists more than once.
-
-        Places cannot replace the _DONE rows, which are all that workers of earlier releases write and count.
-        """
+        """Count the further places of signatures that the header lists more than once."""
         task_ids = [task_id for _, task_id in self._store.items(self._prefix + _PLACE)]
         return len(task_ids) - len(set(task_ids))

@@ -21,7 +21,7 @@ from telha_queue.contrib.celery.outcomes import WORKER_LOST, Outcome
 from telha_queue.contrib.celery.periodic import Periodic
 from telha_queue.contrib.celery.revocations import Revocations
 from telha_queue.contrib.celery.subscription import Callback, Subscription
-from telha_queue.errors import JobError, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import JobError, JobNotFound, LeaseConflict, PermissionDenied
 from telha_queue.facade.framework_tasks import STARTED
 from telha_queue.search import JobFilter
 
@@ -207,15 +207,14 @@ class Consumers:
             concurrency, running = self.worker.concurrency, len(self.worker.running)
         entry = started_at, subscription.kind_filter, concurrency, running, time.monotonic() // _UPKEEP_SECS
         if entry != self._announced:
-            with suppress(UnsupportedByEngine):  # an older server
-                self._queue.announce_worker(
-                    subscription.scope,
-                    subscription.kind_filter,
-                    worker_id=self.deliveries.leases.worker_id,
-                    started_at=started_at,
-                    concurrency=concurrency,
-                    running=running,
-                )
+            self._queue.announce_worker(
+                subscription.scope,
+                subscription.kind_filter,
+                worker_id=self.deliveries.leases.worker_id,
+                started_at=started_at,
+                concurrency=concurrency,
+                running=running,
+            )
             self._announced = entry
         return _ANNOUNCE_SECS
 

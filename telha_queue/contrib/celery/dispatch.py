@@ -15,15 +15,12 @@ from typing import Any
 from celery.exceptions import TaskRevokedError
 
 from telha_queue.contrib.celery.recycling import MemoryRecycling
-from telha_queue.contrib.private_names import expect_names
 
 
 class Dispatcher:
     """The tasks that Celery has passed on and the pool has yet to receive. Used by the event loop's thread."""
 
     def __init__(self, pool: Any, semaphore: Any, in_pool: Sized) -> None:
-        risk = "killing a Celery worker may make dead a task that has not started"
-        expect_names(pool, "_pool._fileno_to_inq", otherwise=risk)
         self._pool = pool
         self._semaphore = semaphore
         self._in_pool = in_pool
@@ -61,10 +58,7 @@ class Dispatcher:
 
     def _ready_processes(self) -> int:
         """Count the processes, busy or not, that have finished starting and are not about to exit."""
-        started = getattr(self._pool._pool, "_fileno_to_inq", None)
-        if started is None:
-            return int(self._pool.num_processes)
-        pids = [process.pid for process in started.values()]
+        pids = [process.pid for process in self._pool._pool._fileno_to_inq.values()]
         self._tasks_left = {pid: self._tasks_left.get(pid, self._tasks_per_process) for pid in pids}
         exiting = self._recycling.exiting(pids)
         return sum(left > 0 and pid not in exiting for pid, left in self._tasks_left.items())

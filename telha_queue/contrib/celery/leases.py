@@ -19,7 +19,7 @@ log = logging.getLogger("telha_queue.contrib.celery")
 
 _STARTED_TTLS = 10
 """A started task's deadline is this many TTLs away. `Recovery` goes by its heartbeats instead, and so ends the job
-before the reaper or a worker of an earlier release, which know nothing of STARTED, would deliver it again."""
+before the reaper, which knows nothing of STARTED, would deliver it again."""
 
 _FLUSH_WAIT_SECS = 2
 _tags = count(1)

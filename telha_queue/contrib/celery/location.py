@@ -7,7 +7,7 @@ import re
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from importlib import import_module
-from urllib.parse import parse_qsl, quote, unquote
+from urllib.parse import parse_qsl, quote, unquote, urlsplit
 
 from telha_queue import Queue, connect
 from telha_queue._internal.extras import install_command
@@ -17,15 +17,12 @@ from telha_queue.facade.queue_cache import QueueCache
 DEFAULT_PATIENCE_SECS = 10
 """Shorter than the default of `connect`, because Celery has its own retries."""
 
-_URL = re.compile(
-    r"(?:telha\+)?(?P<scheme>telha|unix|postgres|postgresql)://"
-    r"(?:(?P<user>[^@/:?]*)(?::(?P<secret>[^@/]*))?@)?(?P<host>[^@/?]*)(?P<path>/[^?]*)?(?:\?(?P<query>.*))?",
-    re.IGNORECASE,
-)
+_SCHEMES = ("telha", "unix", "postgres", "postgresql")
 _FORMS = (
     "telha:///DIRECTORY, telha://:TOKEN@HOST:PORT, telha+unix:///SOCKET or "
     "telha+postgresql://USER:PASSWORD@HOST/DATABASE, with any special characters percent-encoded"
 )
+_INVALID = f"invalid queue URL; use {_FORMS}"
 _HOSTS = re.compile(r"(?:(?:\[[^\]]*\]|[^:,]*)(?::[0-9]+)?(?:,|$))*")
 _TLS_FLAGS = {"true": True, "false": False}
 _queues = QueueCache()
@@ -45,11 +42,17 @@ class Location:
     @classmethod
     def parse(cls, url: str | None, secret: str | None = None) -> Location:
         """Parse a URL, with or without the "telha+" that Celery removes. `secret` applies if the URL has none."""
-        parts = _URL.fullmatch((url or "").strip())
-        if parts is None or not _HOSTS.fullmatch(parts["host"]):
-            raise ConfigError(f"invalid queue URL; use {_FORMS}")
-        scheme, user, host, path, query = (parts[name] or "" for name in ("scheme", "user", "host", "path", "query"))
-        location = cls(scheme.lower(), user, host, path, query, unquote(parts["secret"] or "") or secret)
+        try:
+            parts = urlsplit((url or "").strip(), allow_fragments=False)
+        except ValueError:  # its message may quote the password
+            raise ConfigError(_INVALID) from None
+        scheme, host = parts.scheme.removeprefix("telha+"), parts.netloc.rpartition("@")[2]
+        # A password with an unencoded slash or at sign ends up in the host or the path, which Celery would print.
+        if scheme not in _SCHEMES or parts.netloc.count("@") > 1 or not _HOSTS.fullmatch(host):
+            raise ConfigError(_INVALID)
+        location = cls(
+            scheme, parts.username or "", host, parts.path, parts.query, unquote(parts.password or "") or secret
+        )
         location._validate()
         return location
 
@@ -97,12 +100,12 @@ class Location:
         parameters = parse_qsl(self.query, keep_blank_values=True)
         if self.is_postgres:
             if "@" in self.path + self.query:  # probably a password that contains a slash or an at sign
-                raise ConfigError(f"invalid queue URL; use {_FORMS}")
+                raise ConfigError(_INVALID)
             if any(name.lower().endswith("password") for name, _ in parameters):
                 raise ConfigError("Celery prints a URL's parameters; pass the password as USER:PASSWORD@ or PGPASSWORD")
             return
         is_tcp = self.scheme == "telha" and ":" in self.host and self.path in ("", "/")
-        if not is_tcp and (self.host or self.path in ("", "/")):
+        if not is_tcp and (self.host or self.path == "/" or not self.path.startswith("/")):
             raise ConfigError(f"a queue URL needs either an absolute path or a host and port; use {_FORMS}")
         if self.user:
             raise ConfigError("a server takes a token but no user name; use telha://:TOKEN@HOST:PORT")

@@ -96,7 +96,7 @@ def to_message(job: JobRecord, delivery_tag: int) -> RawMessage:
 def _payload(message: RawMessage, limit_bytes: int) -> bytes:
     """Encode a message, compressing its body if only escapes or base64 make it exceed the limit.
 
-    This is kombu's own compression, so workers of every release can read the result. A body that is too large by itself
+    This is kombu's own compression, so any kombu consumer can read the result. A body that is too large by itself
     is left to be rejected, so that test data that compresses well does not hide the limit.
     """
     payload: bytes = json.dumps(message, separators=(",", ":")).encode()

@@ -48,7 +48,7 @@ class Overflow:
             job = job._replace(expires_secs=None, expires_at=now_us + round(job.expires_secs * 1_000_000))
         lane = hashlib.sha256(json.dumps([scope.name, job.kind, job.group]).encode()).digest()[:_LANE_BYTES]
         key = lane + now_us.to_bytes(8) + uuid4().bytes
-        defaults = JobSpec._field_defaults  # omitted, since a worker of an earlier release may not know the field
+        defaults = JobSpec._field_defaults
         fields = {name: value for name, value in job._asdict().items() if value != defaults.get(name)}
         fields.pop("payload", None)
         with self._queue.transaction() as tx:

@@ -175,7 +175,7 @@ class Run:
     def _decided(self, outcome: Outcome) -> Outcome | None:
         if self._acks_late and not self._request.acknowledged:
             return None
-        if getattr(self._request, "_already_cancelled", False):
+        if self._request._already_cancelled:
             return outcomes.RELEASED if self._acks_late else outcomes.SHUT_DOWN
         if retried := self._events.get("task-retried"):  # retry_on_worker_lost
             return outcomes.completed(states.RETRY, reason=retried.get("exception"))

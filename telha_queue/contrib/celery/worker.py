@@ -8,6 +8,7 @@ import time
 import weakref
 from collections.abc import Callable
 from contextlib import suppress
+from operator import attrgetter
 from typing import Any
 
 from billiard.pool import ApplyResult
@@ -26,8 +27,7 @@ from telha_queue.contrib.celery.overflow import Overflow, in_worker
 from telha_queue.contrib.celery.periodic import Periodic
 from telha_queue.contrib.celery.revocations import Revocations, retried_at_us
 from telha_queue.contrib.celery.runs import Run, report_internal_errors
-from telha_queue.contrib.private_names import expect_names
-from telha_queue.errors import JobError, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import ConfigError, JobError, JobNotFound, LeaseConflict, PermissionDenied
 from telha_queue.limits import Limit
 
 _TICK_SECS = 0.25
@@ -61,6 +61,7 @@ class Worker:
     """The leases and running tasks of a Celery worker. They outlive its connections."""
 
     def __init__(self, consumer: Any, channel: Channel) -> None:
+        _check_celery(consumer)
         queue, options = channel.connection.open_queue(), channel.connection.options
         name = "".join(filter(str.isprintable, consumer.hostname)).encode()[:MAX_WORKER_ID_BYTES]
         self.leases = Leases(queue, options.lease_ttl_secs, name.decode(errors="ignore"), repeats_writes=True)
@@ -89,9 +90,6 @@ class Worker:
         if self.has_event_loop and self.pool.uses_semaphore:
             self.dispatcher = Dispatcher(self.pool, consumer.controller.semaphore, self.leases.in_pool)
             keep_sent_tasks_on_flush(self.pool, consumer.hub)
-        expect_names(Request, "_already_cancelled", otherwise="a task that Celery cancels may be recorded as failed")
-        if self.pool.is_green:
-            expect_names(self.pool, "_pool.size", otherwise="a worker under a limit may run too few tasks")
         report_internal_errors(self.pool)
         signals.task_received.connect(self._on_received)
         signals.task_revoked.connect(self._on_revoked)
@@ -230,7 +228,7 @@ class Limits:
         """Read the limits, and warn once of each that does not work as its author would expect."""
         try:
             limits = self._queue.limits()
-        except (PermissionDenied, UnsupportedByEngine) as error:
+        except PermissionDenied as error:
             self._warn(f"cannot read the queue's limits, so they count prefetched tasks as running: {error}")
             return
         prefixes = [kind_prefix(name) for name in queue_names]
@@ -256,6 +254,19 @@ class Limits:
             log.warning("%s", text)
 
 
+def _check_celery(consumer: Any) -> None:
+    """Raise ConfigError if Celery lacks a private name without which tasks could run twice or be wrongly dead."""
+    try:
+        attrgetter("_already_cancelled")(Request)
+        if consumer.hub is not None and consumer.pool.uses_semaphore:
+            attrgetter("_fileno_to_inq", "_cache", "_busy_workers", "outbound_buffer")(consumer.pool._pool)
+            attrgetter("_write_to")(ApplyResult)
+    except AttributeError as error:
+        raise ConfigError(
+            f"this version of Celery is not supported ({error}); upgrade telha-queue, or use an earlier Celery"
+        ) from None
+
+
 def _matches(limit: Limit, prefixes: list[str]) -> bool:
     return limit.kinds is None or any(
         kind.startswith(prefix) or (not isinstance(kind, Exact) and prefix.startswith(kind))
@@ -268,33 +279,24 @@ def keep_sent_tasks_on_flush(pool: Any, hub: Any) -> None:
     """Make `pool.flush` remember the tasks that were sent to its processes, and that those are busy.
 
     Celery discards a task whose start it has not read, although its process runs it. Celery 5.5 discards started tasks
-    too. Their outcomes would be ignored, so a task that succeeds would run twice or be dead. This needs the pool's
-    private attributes, and only warns if they change.
+    too. Their outcomes would be ignored, so a task that succeeds would run twice or be dead.
     """
-    risk = "a Celery task may run twice after a reconnection"
-    expect_names(pool, "_pool.outbound_buffer", "_pool._cache", "_pool._busy_workers", "_pool._pool", otherwise=risk)
-    expect_names(ApplyResult, "_write_to", otherwise=risk)
-    with suppress(AttributeError, IndexError):
-        expect_names(pool._pool._pool[0], "_is_alive", "inqW_fd", "outqR_fd", otherwise=risk)
-    flush = pool.flush
+    flush, processes = pool.flush, pool._pool
 
     def flush_and_restore() -> None:
-        sent = []
-        with suppress(AttributeError, OSError):
-            _await_starts(pool._pool, hub)
-        with suppress(AttributeError):
-            unsent = set(pool._pool.outbound_buffer)  # includes the tasks taken back from a lost process
-            sent = [(key, job, job._write_to) for key, job in pool._pool._cache.items() if job not in unsent]
+        with suppress(OSError):
+            _await_starts(processes, hub)
+        unsent = set(processes.outbound_buffer)  # includes the tasks taken back from a lost process
+        sent = [(key, job, job._write_to) for key, job in processes._cache.items() if job not in unsent]
         flush()  # finishes sending a task that is partly sent
-        with suppress(AttributeError):
-            for key, job, process in sent:
-                if job.ready():
-                    continue
-                if process and process._is_alive():
-                    pool._pool._cache[key] = job
-                    pool._pool._busy_workers.add(process.inqW_fd)
-                elif job.accepted():  # the pool has yet to report the loss of its process
-                    pool._pool._cache[key] = job
+        for key, job, process in sent:
+            if job.ready():
+                continue
+            if process and process._is_alive():
+                processes._cache[key] = job
+                processes._busy_workers.add(process.inqW_fd)
+            elif job.accepted():  # the pool has yet to report the loss of its process
+                processes._cache[key] = job
 
     pool.flush = flush_and_restore
 

@@ -9,7 +9,7 @@ Each enqueued task is one job, and its `TaskResult` is derived from that job's r
 from importlib import import_module as _import_module
 from typing import TYPE_CHECKING
 
-from telha_queue.contrib.django.connections import manage_connections
+from telha_queue.worker.django_connections import manage_connections
 
 # The backend is imported on first use, because the middleware does not need the Tasks framework, which Django 5 lacks.
 if TYPE_CHECKING:

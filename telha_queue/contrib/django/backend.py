@@ -23,7 +23,6 @@ from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.app.handlers import current_job, task_handler
 from telha_queue.config import MAX_KINDS, MAX_SECS
 from telha_queue.contrib.django.catalog import Catalog, common_kind, load_catalog
-from telha_queue.contrib.django.connections import like_request
 from telha_queue.contrib.django.framework import (
     BaseTaskBackend,
     InvalidTask,
@@ -46,7 +45,6 @@ from telha_queue.contrib.django.results import (
     parse_error,
     set_return_value,
 )
-from telha_queue.contrib.private_names import expect_names
 from telha_queue.errors import ConfigError, JobError, JobNotFound
 from telha_queue.facade.arguments import too_large
 from telha_queue.worker import ErrorRules, Job, Released
@@ -63,6 +61,8 @@ class TelhaBackend(BaseTaskBackend):
     - its kind would be longer than 128 bytes; or
     - the backend has more than 64 tasks and queues in total.
 
+    Pauses and limits on the task's own kind then do not apply to it.
+
     A deploy can thus change a task's kind. A worker also leases the kinds of the jobs that are unfinished when it
     starts, up to 64 kinds in all. If `telha workers` lists an old kind without a worker, restart a worker.
     """
@@ -72,15 +72,12 @@ class TelhaBackend(BaseTaskBackend):
     supports_get_result = True
     supports_priority = True
 
-    def __init__(self, alias: str, params: dict[str, Any]) -> None:
-        super().__init__(alias, params)
-        expect_names(TaskResult, "_return_value", otherwise="Django's task results have no return value")
-
     @property
     def queue(self) -> Queue:
-        """This process's `Queue`. Do not close it. Django's tests get a queue in memory by default.
+        """This process's `Queue`, which opens on first use and again after a fork. Do not close it.
 
-        That applies under any runner that calls `setup_test_environment`, and each process of `--parallel` has its own.
+        Django's tests get a queue in memory by default, which ignores DATABASE and `completing(using=...)`. Each
+        process of `--parallel` has its own. The test runner must call `setup_test_environment`.
 
         To test with a worker in another process, use `override_settings` with a PATH or ADDRESS that the project's
         settings do not name; a directory and its `telha.sock` count as one. `clear` then removes only the tasks that
@@ -112,7 +109,6 @@ class TelhaBackend(BaseTaskBackend):
         handler = self._handler(kind).options(
             priority=PRIORITY_OFFSET - int(task.priority),
             not_before=not_before,
-            max_attempts=self._options.max_attempts,
             group=task.module_path if kind == common_kind(task.queue_name) else None,  # shows the task in listings
         )
         job, call = handler.enqueue(queue, self.scope, payload), json.loads(payload)
@@ -146,6 +142,8 @@ class TelhaBackend(BaseTaskBackend):
 
         If QUEUES is empty, the queues must be named. A job with an unknown task is retried, in case a newer worker
         knows it. An async task gets its own event loop, and is cancelled if its lease ends.
+
+        RETRY_ON always includes BacklogFull.
 
         Database connections are treated as by `manage_connections`. The worker also turns on CONN_HEALTH_CHECKS in its
         process, so a connection that dropped while idle fails no task.
@@ -222,7 +220,7 @@ class TelhaBackend(BaseTaskBackend):
         return task_handler(self._run)  # provides `current_job`
 
     def _handler(self, kind: str) -> worker.BytesTask[object]:
-        handler = worker.task(kind, keeps_result=True)(self._function)
+        handler = worker.task(kind, keeps_result=True, max_attempts=self._options.max_attempts)(self._function)
         vars(handler)["encoded"] = _encode_result
         return handler
 
@@ -232,8 +230,7 @@ class TelhaBackend(BaseTaskBackend):
             result = load_result(job.record, self._catalog, self.alias)
         except UnknownTask as error:  # during a deployment, the next attempt may reach a newer worker
             raise worker.Retry(str(error)) from None
-        with like_request():
-            return run_attempt(job, result, self._options.rules, type(self))
+        return run_attempt(job, result, self._options.rules, type(self))
 
 
 class _Returned(NamedTuple):
@@ -290,7 +287,7 @@ def _fail(job: Job, result: TaskResult[Any], rules: ErrorRules, error: BaseExcep
     with suppress(JobError):  # the worker still records the failure, without the exception's module
         # Unlike `job.stats`, this works after a rollback of `completing`, and never waits for the task's own lock.
         skipping_locked(job.queue.stats, job.record, detail)
-    is_last = not rules.passes(error) or job.attempt >= (job.record.max_attempts or job.queue.config.max_attempts)
+    is_last = not rules.passes(error) or job.attempt >= job._attempt_limit()
     if is_last and not job.lost:
         result.errors.append(parse_error(detail))
         _finish(result, "FAILED", sender)

@@ -1,8 +1,7 @@
 """Finds a project's tasks and assigns their job kinds.
 
-A task's kind is "QUEUE:MODULE.FUNCTION". A worker must list its kinds in advance, and one of an earlier release can
-list only 64. So each queue also has the common kind "QUEUE:task", for the tasks that a worker cannot know about or has
-no room for.
+A task's kind is "QUEUE:MODULE.FUNCTION". A worker must list its kinds in advance, and lists at most 64. So each
+queue also has the common kind "QUEUE:task", for the tasks that a worker cannot know about or has no room for.
 """
 
 from __future__ import annotations

@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 import os
-import sys
 from collections import defaultdict
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
-from functools import cache
-from inspect import unwrap
-from types import ModuleType
+from importlib import import_module
 from typing import Any
 from uuid import UUID
 
@@ -18,8 +15,8 @@ from django.conf import Settings, UserSettingsHolder, settings
 from django.core.exceptions import ImproperlyConfigured
 
 from telha_queue import Queue, QueueConfig, Scope, connect
+from telha_queue._internal.django_state import has_test_outbox
 from telha_queue.config import MAX_ATTEMPTS
-from telha_queue.contrib.private_names import expect_names, warn_of_missing
 from telha_queue.errors import InvalidTransition, JobError, JobNotFound
 from telha_queue.facade import arguments as check
 from telha_queue.facade.queue_cache import QueueCache
@@ -50,25 +47,11 @@ _test_jobs: defaultdict[tuple[str, Scope], list[UUID]] = defaultdict(list)
 
 
 def is_testing() -> bool:
-    """Return True between Django's `setup_test_environment` and its teardown, which every test runner calls.
-
-    Django has no public flag for this. `mail.outbox` is no substitute: the locmem backend creates it outside tests too.
-    """
-    if (utils := sys.modules.get("django.test.utils")) is None:
+    """Return True between Django's `setup_test_environment` and its teardown, which every test runner calls."""
+    if not has_test_outbox():
         return False
-    _check_test_state(utils)
-    return hasattr(getattr(utils, "_TestState", None), "saved_data")
-
-
-@cache
-def _check_test_state(utils: ModuleType) -> None:
-    risk = "Django's tests use the real queue"
-    expect_names(utils, "_TestState", otherwise=risk)
-    # The attribute exists only during tests, so look among the names that its setter uses.
-    setup = getattr(unwrap(getattr(utils, "setup_test_environment", object)), "__code__", None)
-    if setup is not None and "saved_data" not in setup.co_names:
-        warn_of_missing("django.test.utils._TestState.saved_data", risk)
-    expect_names(UserSettingsHolder(settings), "default_settings", otherwise="override_settings cannot select a queue")
+    # Each public sign of a test run can also occur outside one, where a queue in memory would lose real tasks.
+    return hasattr(import_module("django.test.utils")._TestState, "saved_data")
 
 
 def _place(options: Mapping[str, Any]) -> str:

@@ -14,7 +14,8 @@ from telha_queue import JobEvent, JobRecord, JobState
 from telha_queue.config import MAX_DETAIL_BYTES
 from telha_queue.contrib.django.catalog import Catalog, queue_name_of
 from telha_queue.contrib.django.framework import Task, TaskError, TaskResult, TaskResultStatus, base, normalize_json
-from telha_queue.worker import BadPayload
+from telha_queue.tasks.codecs import BadPayload
+from telha_queue.tasks.stored_names import current_module, stored_module
 
 PRIORITY_OFFSET = 128
 """A job's priority is this minus the task's, because Django runs higher numbers first."""
@@ -50,7 +51,7 @@ def encode_call(task: Task[..., Any], args: Sequence[Any], kwargs: Mapping[str, 
 
 def describe_error(error: BaseException) -> str:
     """Return the text of the "stats" event that records an exception's class and as much of its traceback as fits."""
-    error_class = f"{type(error).__module__}.{type(error).__qualname__}"[:_MAX_CLASS_PATH_CHARACTERS]
+    error_class = f"{stored_module(type(error))}.{type(error).__qualname__}"[:_MAX_CLASS_PATH_CHARACTERS]
     text = f"{_ERROR_PREFIX}{error_class}\n{''.join(format_exception(error))}".replace("\0", "?")
     encoded = text.encode(errors="backslashreplace")
     if len(encoded) > MAX_DETAIL_BYTES:
@@ -117,7 +118,8 @@ def set_return_value(result: TaskResult[Any], stored: bytes | None) -> None:
 def parse_error(detail: str) -> TaskError:
     """Convert the result of `describe_error`."""
     error_class, _, traceback = detail.removeprefix(_ERROR_PREFIX).partition("\n")
-    return TaskError(exception_class_path=error_class, traceback=traceback)
+    module, dot, name = error_class.rpartition(".")
+    return TaskError(exception_class_path=f"{current_module(module)}{dot}{name}", traceback=traceback)
 
 
 def _errors(events: Sequence[JobEvent]) -> list[TaskError]:

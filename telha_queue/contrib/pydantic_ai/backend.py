@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from pydantic_ai import durable_exec as engine
 
 from telha_queue.contrib.pydantic_ai.operations import ModelRequest, Operation, Settings, ToolCall
+from telha_queue.contrib.pydantic_ai.request_timeouts import send_with_timeout
 from telha_queue.contrib.pydantic_ai.stored import MODEL_REQUEST
 
 
@@ -28,6 +30,8 @@ class StepBackend(engine.JournalCallableOperationBackend[None]):
         self._settings = settings
 
     def bind(self, operation: engine.DurableOperation[Any, Any, Any]) -> engine.BoundDurableOperation[Any, Any, Any]:
+        if isinstance(operation.operation_id, engine.ModelRequestId):
+            operation = replace(operation, handler=partial(send_with_timeout, operation.handler))
         return super().bind(replace(operation, cache_identity=_Parameters()))
 
     async def execute(

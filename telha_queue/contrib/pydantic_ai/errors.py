@@ -9,8 +9,8 @@ from pydantic_ai.durable_exec import is_non_retryable, model_error_retry_after
 
 from telha_queue.contrib.pydantic_ai.run_ids import RunIds
 from telha_queue.limits import MAX_THROTTLE_SECS
-from telha_queue.worker.execution.outcome import error_message, related_errors
-from telha_queue.worker.retry_classification import Permanent, Retry, advise
+from telha_queue.tasks.outcome import error_message, related_errors
+from telha_queue.tasks.retry_classification import Permanent, Retry, advise
 
 _FINAL = (
     exceptions.ApprovalRequired,

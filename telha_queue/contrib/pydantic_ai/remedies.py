@@ -9,8 +9,6 @@ from pydantic_ai import durable_exec as engine
 from telha_queue.contrib.pydantic_ai.toolsets import FORWARDER_ID
 from telha_queue.workflows.remedies import Remedies
 
-_LIMIT_CALLS = "set timeouts on the model and the tools, or catch the timeout inside one flow.step that runs the agent"
-
 
 def opt_out_of(operation_id: engine.DurableOperationId) -> str | None:
     """Say how to run a tool as workflow code. The library does not allow that for the other operations."""
@@ -28,23 +26,15 @@ def or_opt_out(remedy: str, opt_out: str | None) -> str:
 
 
 @cache
-def remedies_for(*, is_tool: bool, opt_out: str | None, has_deadline: bool) -> Remedies:
+def remedies_for(*, is_tool: bool, opt_out: str | None) -> Remedies:
     """Return the advice about one operation of a run."""
-    if has_deadline:
-        cancelled = f"a workflow cannot continue after the run's timeout= has cancelled a step, so {_LIMIT_CALLS}"
-        other_path = f"A resumed run does not stop where its timeout= has stopped it before, so {_LIMIT_CALLS}"
-    else:
-        cancelled = or_opt_out(
-            f"a workflow cannot continue after a step of an agent is cancelled, so {_LIMIT_CALLS}", opt_out
-        )
-        other_path = (
-            "If its prompt has changed, restore that. If the run depends on state that a tool changes, such as deps, "
-            "give that tool durable=False, or for a toolset added later use TelhaDurability(all_toolsets=False)"
-        )
+    other_path = (
+        "If its prompt has changed, restore that. If the run depends on state that a tool changes, such as deps, "
+        "give that tool durable=False, or for a toolset added later use TelhaDurability(all_toolsets=False)"
+    )
     too_large = "store it elsewhere and return a reference, or raise that limit" if is_tool else "raise that limit"
     return Remedies(
         mismatch=f"restore the agent's earlier name and tools, and declare a new run with flow.added. {other_path}",
         nested=or_opt_out("this code runs inside a step, so call the flow in a hook or in the workflow", opt_out),
-        cancelled=cancelled,
         too_large=or_opt_out(too_large, opt_out),
     )

@@ -12,8 +12,8 @@ from weakref import WeakKeyDictionary
 
 from telha_queue.workflows import AsyncFlow
 from telha_queue.workflows.inputs import value_digest
+from telha_queue.workflows.launches import Launch, starting_launch
 from telha_queue.workflows.overlap.calls import branch_position, last_step_lease
-from telha_queue.workflows.overlap.launches import Launch, starting_launch
 
 
 class RunIds:
@@ -30,12 +30,12 @@ class RunIds:
 
     def next_run_id(self, flow: AsyncFlow, earlier_keys: Iterable[str]) -> str | None:
         """Return the id of the run that the current task is starting, or None for a random one."""
-        if not flow._branches.is_in_branch:
+        if not flow._run.is_in_branch:
             self._own_count += 1
             return self._derive(f"run {self._own_count}")
         launch = starting_launch()
         # A stored step returns without a wait, so a branch that has taken one only seems to be starting.
-        if launch is None or launch.creator() is not flow._branches.own_task or branch_position.get() is not None:
+        if launch is None or launch.creator() is not flow._run.own_task or branch_position.get() is not None:
             return None
         # Launches are not numbered, because a replay can merge two, or find a semaphore taken and so miss one.
         earlier, count = self._launches.get(launch) or (value_digest(sorted(earlier_keys)), 0)

@@ -10,23 +10,25 @@ from __future__ import annotations
 
 import asyncio
 from collections import Counter
+from collections.abc import Iterator
+from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
-from weakref import WeakKeyDictionary, ref
+from weakref import WeakKeyDictionary
 
 from pydantic_ai import AbstractToolset
 
 from telha_queue.contrib.pydantic_ai.errors import before_workflow_fails
-from telha_queue.contrib.pydantic_ai.prompts import Prompts
+from telha_queue.contrib.pydantic_ai.prompts import Prompt, Prompts
 from telha_queue.contrib.pydantic_ai.rejections import Rejections
 from telha_queue.contrib.pydantic_ai.run_ids import RunIds
 from telha_queue.contrib.pydantic_ai.stored import MODEL_REQUEST, StepKey, step_name
 from telha_queue.errors import JobError
 from telha_queue.workflows import AsyncFlow, InvalidStep, current_flow
 from telha_queue.workflows.inputs import value_digest
-from telha_queue.workflows.overlap.calls import Turns, branch_position, running_call
+from telha_queue.workflows.overlap.calls import branch_position, running_call
 
 
 def flow_between_steps() -> AsyncFlow | None:
@@ -50,14 +52,14 @@ class Run:
     """Shared by the runs that start in one pass of the event loop, as those of one `gather` do."""
     task_wave: int
     """The first wave at which its task existed."""
-    turns: Turns
-    """Shared by the runs of one task. It lets a handler wait for the same signal after each reply of the model."""
     agent_name: str = ""
     key: str = ""
     """Empty until its prompt is known."""
-    unchecked_prompt: str | None = None
-    """The digest of a numbered run's prompt, until its first request, which stores it."""
+    unchecked_prompt: Prompt | None = None
+    """A numbered run's prompt, until its first request, which stores its digest."""
     is_active: bool = False
+    turn: int = 0
+    """That of its latest model request."""
     has_late_steps: bool | None = None
     """Whether the calls of late toolsets are steps, as its first reply records. None until then."""
     reached_calls: set[tuple[int, str | None]] = field(default_factory=set)
@@ -86,6 +88,8 @@ class Run:
         return self.order < other.order or has_existed_earlier
 
 
+current_run: ContextVar[Run] = ContextVar("telha_agent_run")
+"""Set in the library's tasks, for a hook that receives no context."""
 _last_run: ContextVar[Run | None] = ContextVar("telha_last_agent_run", default=None)
 _by_flow: WeakKeyDictionary[AsyncFlow, Runs] = WeakKeyDictionary()
 
@@ -101,12 +105,15 @@ class Runs:
         """By the agent's name."""
         self.inner_leaves: list[AbstractToolset[Any]] = []
         """The toolsets that `TelhaDurability` has seen of the run that is starting."""
+        self.unstored_calls: set[tuple[str | None, str | None]] = set()
+        """The run's id and the call's id of each tool call that is in progress and has not become a step."""
+        self.ended_unstored_calls = 0
+        """How many tool calls have run as workflow code."""
         flow._replay.error_observers.append(partial(before_workflow_fails, self.ids))
         self._equal_runs: dict[str, list[Run]] = {}
         self._count = self._wave = 0
         self._is_wave_open = False
         self._task_waves: WeakKeyDictionary[asyncio.Task[Any], int] = WeakKeyDictionary()
-        self._turns: WeakKeyDictionary[asyncio.Task[Any], Turns] = WeakKeyDictionary()
 
     @staticmethod
     def of(flow: AsyncFlow) -> Runs:
@@ -117,8 +124,8 @@ class Runs:
         """Record a run. Must be called in the task of the agent's caller."""
         if run_id in self.by_id:
             require_inactive(flow, self.by_id[run_id], run_id)
-        flow._branches.note_going_on()
-        is_in_branch = flow._branches.is_in_branch
+        flow._run.note_going_on()
+        is_in_branch = flow._run.is_in_branch
         position, task_wave = None, 0
         task = asyncio.current_task()
         assert task is not None
@@ -128,10 +135,19 @@ class Runs:
             position = branch_position.get(), last.key if last is not None and last.owner is self else None
             task_wave = self._task_waves.get(task, self._wave)
         self._count += 1
-        turns = self._turns.setdefault(task, Turns(ref(task)))
-        run = self.by_id[run_id] = Run(self, is_in_branch, position, self._count, self._wave, task_wave, turns)
+        run = self.by_id[run_id] = Run(self, is_in_branch, position, self._count, self._wave, task_wave)
         _last_run.set(run)
         return run
+
+    @contextmanager
+    def calling_tool(self, run_id: str | None, call_id: str) -> Iterator[None]:
+        """Surround a tool call, to record whether it runs as workflow code."""
+        self.unstored_calls.add(call := (run_id, call_id))
+        try:
+            yield
+        finally:
+            self.ended_unstored_calls += call in self.unstored_calls
+            self.unstored_calls.discard(call)
 
     def _open_wave(self) -> None:
         if not self._is_wave_open:
@@ -153,7 +169,7 @@ class Runs:
         equal_runs.append(run)
         run.agent_name, run.key = agent_name, f"{description}.{len(equal_runs)}"
         self.prompts.setdefault(agent_name, Prompts(agent_name))
-        run.unchecked_prompt = None if run.is_in_branch else value_digest(prompt)
+        run.unchecked_prompt = None if run.is_in_branch else Prompt.of(prompt)
 
 
 def require_inactive(flow: AsyncFlow, run: Run, run_id: str | None) -> None:

@@ -94,10 +94,17 @@ def add_usage(context: RunContext[Any], extras: dict[str, Any]) -> None:
         context.usage.incr(JSON_CODEC.load(RunUsage, extras[_USAGE]))
 
 
-def deps_digest(context: RunContext[Any]) -> str | None:
-    """Return a digest of the plain data in `deps`, or of a sample of it, to notice when a tool changes it."""
-    if (deps := context.deps) is None:
-        return None
-    if not isinstance(deps, dict | list) and fields_of(deps) is None:
-        deps = getattr(deps, "__dict__", deps)
-    return call_digest(deps_digest, (deps,), {})
+def deps_digests(deps: object) -> dict[str, str]:
+    """Return digests of the plain data in `deps`, or of samples of it, to notice when a tool changes it.
+
+    `deps` may be a client, which changes its private attributes and caches objects in others. Neither counts.
+    """
+    if isinstance(deps, dict | list) or fields_of(deps) is not None or not hasattr(deps, "__dict__"):
+        return {"": _digest(deps)}
+    digests = {name: _digest(value) for name, value in vars(deps).copy().items() if not name.startswith("_")}
+    return {name: digest for name, digest in digests.items() if digest != _digest(None)}
+
+
+def _digest(value: object) -> str:
+    """An object that is not plain data has the digest of None."""
+    return call_digest(_digest, (value,), {})

@@ -16,6 +16,8 @@ from telha_queue.contrib.celery.store import ExpiringStore
 from telha_queue.testing import memory_queue
 from tests.contrib.celery.support import client_app
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def jobs(clock, monkeypatch):

@@ -7,7 +7,7 @@ from telha_queue.facade.framework_tasks import listed_task
 from telha_queue.render.internal import without_internal
 from tests.contrib.celery.support import CONTROL_SCOPE, SCOPE
 
-pytestmark = pytest.mark.matrix(keep=["directory"])
+pytestmark = pytest.mark.quick
 
 
 def test_tasks_are_described_and_events_are_internal(app, broker):

@@ -16,7 +16,6 @@ def test_settings_alone_select_the_queue():
     subprocess.run([sys.executable, "-c", program], check=True)
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("first_use", ["backend", "connection().transport"])
 def test_a_forked_publisher_has_nothing_left_to_import(broker, first_use):
     program = f"""if True:
@@ -30,6 +29,7 @@ def test_a_forked_publisher_has_nothing_left_to_import(broker, first_use):
     subprocess.run([sys.executable, "-c", program, broker.url], check=True)
 
 
+@pytest.mark.quick
 def test_error_gives_the_install_command():
     program = "import sys; sys.modules['celery'] = None; import telha_queue.contrib.celery"
     process = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=False)

@@ -12,7 +12,7 @@ from tests.contrib.celery.outcome_tasks import append, end, survivor, wait
 from tests.contrib.celery.support import SCOPE, kill, run_worker, wait_until
 from tests.contrib.celery.tasks import add
 
-pytestmark = [pytest.mark.usefixtures("app"), pytest.mark.matrix]
+pytestmark = pytest.mark.usefixtures("app")
 SHORT_LEASE = {"broker_transport_options": {"lease_ttl_secs": 1}}
 
 
@@ -60,7 +60,7 @@ def test_started_task_is_not_repeated_after_a_kill(broker, gate, pool):
         wait_until(lambda: heartbeats() > 8)
         kill(worker)
     [job], [other] = jobs_of(broker, started), jobs_of(broker, prefetched)
-    assert job.lease_deadline > other.lease_deadline + 5_000_000  # out of reach of earlier releases
+    assert job.lease_deadline > other.lease_deadline + 5_000_000  # out of the reaper's reach
     with run_worker(broker, *flags, **SHORT_LEASE):
         assert prefetched.get(timeout=TIMEOUT_SECS) == 2
         job = ended(broker, started)

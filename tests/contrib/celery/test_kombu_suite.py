@@ -10,7 +10,6 @@ import pytest
 if "TELHA_KOMBU_SOURCE" not in os.environ:
     pytest.skip("needs kombu's source distribution, which make test-matrix fetches", allow_module_level=True)
 
-pytestmark = pytest.mark.matrix
 SUITE = runpy.run_path(str(Path(os.environ["TELHA_KOMBU_SOURCE"], "t", "integration", "common.py")))
 SKIPPED = {"BaseFailover": "failover URLs are rejected: a queue has one address, and PostgreSQL lists hosts itself"}
 

@@ -2,15 +2,11 @@
 
 import random
 import string
-import subprocess
-import sys
 
 import kombu
 import pytest
 
 from telha_queue.errors import PayloadTooLarge
-from tests.compat.released_code import build_release
-from tests.compat.test_rolling_upgrade import environment
 from tests.contrib.celery.support import SCOPE, open_broker
 
 
@@ -32,14 +28,6 @@ BODIES = {
     "msgpack": lambda: (text_of(between(0xC0, 0x17F), 450_000), "msgpack"),
     "noise": lambda: (random.Random(0).randbytes(780_000), "raw"),
 }
-ECHO = """
-import sys, kombu, telha_queue.contrib.celery
-with kombu.Connection(sys.argv[1]) as connection:
-    while message := connection.default_channel.basic_get("in", no_ack=True):
-        connection.Producer().publish(len(message.payload), routing_key="out")
-    connection.Producer().publish("é" * 100_000, routing_key="out", compression="gzip")
-    connection.Producer().publish("é" * 100_000, routing_key="out")
-"""
 
 
 @pytest.fixture
@@ -54,7 +42,6 @@ def connection(broker):
         yield connection
 
 
-@pytest.mark.matrix(keep=["accents"])
 @pytest.mark.parametrize("name", BODIES)
 def test_body_and_headers_arrive_unchanged(connection, name):
     body, serializer = BODIES[name]()
@@ -65,25 +52,12 @@ def test_body_and_headers_arrive_unchanged(connection, name):
     assert message.headers == {"note": "é"}
 
 
-@pytest.mark.matrix
 def test_message_that_fits_is_not_compressed(broker, connection):
     connection.Producer().publish("a" * 900_000, routing_key="q")
     assert b"a" * 900_000 in broker.queue.list(SCOPE)[0].payload
 
 
-@pytest.mark.matrix
 def test_publishers_compression_is_not_repeated(connection):
     body = random.Random(0).randbytes(500_000).hex() * 2
     with pytest.raises(PayloadTooLarge):
         connection.Producer().publish(body, routing_key="q", compression="gzip")
-
-
-@pytest.mark.matrix
-@pytest.mark.timeout(600)
-@pytest.mark.parametrize("broker", ["postgres"], indirect=True)
-def test_release_99142fb_reads_compressed_messages_and_its_own_stay_readable(broker, connection):
-    for name in ("accents", "cjk"):
-        connection.Producer().publish(BODIES[name]()[0], routing_key="in")
-    subprocess.run([sys.executable, "-c", ECHO, broker.url], env=environment(build_release("99142fb")), check=True)
-    received = [connection.default_channel.basic_get("out", no_ack=True).payload for _ in range(4)]
-    assert received == [200_000, 300_000, "é" * 100_000, "é" * 100_000]

@@ -13,6 +13,8 @@ from telha_queue.testing import memory_queue
 from tests.conftest import TIMEOUT_SECS
 from tests.contrib.celery.support import SCOPE
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def jobs():

@@ -15,7 +15,6 @@ from tests.contrib.celery.support import SCOPE, run_worker, wait_until
 from tests.contrib.celery.tasks import add, echo, fail
 
 
-@pytest.mark.matrix
 @pytest.mark.usefixtures("app")
 @on_directory
 @pytest.mark.parametrize("pool", ["prefork", "threads", "gevent"])
@@ -41,7 +40,6 @@ def test_header_sets_the_cost(broker):
         add.apply_async([1, 1], headers={"telha_cost": 1.5})
 
 
-@pytest.mark.matrix
 def test_accepted_work_outlasts_a_full_backlog(app, broker):
     errback = echo.s().set(task_id="errback")
     results = [(add.s(1, 1) | add.s(1))(), chord([add.s(1, 1)], echo.s())(), end.delay("retry"), end.delay("replace")]
@@ -60,6 +58,7 @@ def test_accepted_work_outlasts_a_full_backlog(app, broker):
     assert broker.queue.data("celery.overflow.payloads").scan() == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("limit", "counts_leases", "warning"),
     [

@@ -10,7 +10,7 @@ from tests.contrib.celery.outcome_tasks import custom, end, read, wait
 from tests.contrib.celery.support import SCOPE, open_broker, run_worker, wait_until
 from tests.contrib.celery.tasks import add, echo
 
-pytestmark = [pytest.mark.usefixtures("app"), pytest.mark.matrix(keep=["directory-prefork-early*"])]
+pytestmark = pytest.mark.usefixtures("app")
 
 
 @pytest.fixture(
@@ -52,6 +52,7 @@ def test_each_end_is_recorded(broker):
     assert len(summary(ended(broker, echo.delay("x" * 5000)))["result"]) == 256
 
 
+@pytest.mark.quick
 def test_requeue_needs_acks_late(broker, variant):
     job = ended(broker, end.delay("requeue"))
     assert (job.state, job.lease_generation) == ((JobState.COMPLETED, 2) if "late" in variant else (JobState.DEAD, 1))

@@ -7,6 +7,8 @@ from telha_queue.contrib.celery.overflow import Overflow
 from telha_queue.testing import memory_queue
 from tests.contrib.celery.support import SCOPE
 
+pytestmark = pytest.mark.quick
+
 GROUPS = [str(number) for number in range(40)]
 
 

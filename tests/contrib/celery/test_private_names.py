@@ -1,23 +1,16 @@
-"""A private name that Celery has dropped is reported at startup."""
+"""A worker refuses a Celery that has dropped a private name on which its guarantees depend."""
 
 from types import SimpleNamespace
 
-from celery.backends.base import BaseKeyValueStoreBackend
+import pytest
 
-from telha_queue.contrib.celery import backend, worker
-from telha_queue.contrib.private_names import warn_of_missing
+from telha_queue.contrib.celery.worker import Worker
+from telha_queue.errors import ConfigError
 
-
-def test_backend_warns_once_and_only_of_a_missing_name(monkeypatch, caplog):
-    warn_of_missing.cache_clear()
-    monkeypatch.delattr(BaseKeyValueStoreBackend, "_set_with_state")
-    for _ in range(2):
-        backend._check_private_names.__wrapped__()
-    assert [text.split()[0] for text in caplog.messages] == ["KeyValueStoreBackend._set_with_state"]
+pytestmark = pytest.mark.quick
 
 
-def test_changed_pool_is_reported(caplog):
-    warn_of_missing.cache_clear()
-    inner = SimpleNamespace(outbound_buffer=[], _cache={}, _pool=[])
-    worker.keep_sent_tasks_on_flush(SimpleNamespace(flush=None, _pool=inner), None)
-    assert [text.split()[0] for text in caplog.messages] == ["SimpleNamespace._pool._busy_workers"]
+def test_changed_pool_is_refused():
+    pool = SimpleNamespace(uses_semaphore=True, _pool=SimpleNamespace(_fileno_to_inq={}, _cache={}))
+    with pytest.raises(ConfigError, match=r"_busy_workers.*use an earlier Celery"):
+        Worker(SimpleNamespace(hub=object(), pool=pool), channel=None)

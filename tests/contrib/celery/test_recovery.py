@@ -7,6 +7,8 @@ from telha_queue.contrib.celery.consumers import Recovery
 from telha_queue.testing import memory_queue
 from tests.contrib.celery.support import SCOPE
 
+pytestmark = pytest.mark.quick
+
 TTL_SECS = 30
 
 

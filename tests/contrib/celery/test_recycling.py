@@ -2,7 +2,11 @@
 
 from types import SimpleNamespace
 
+import pytest
+
 from telha_queue.contrib.celery import recycling
+
+pytestmark = pytest.mark.quick
 
 
 def test_process_that_survives_its_peak_is_held_back_only_once(monkeypatch):

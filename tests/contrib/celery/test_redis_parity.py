@@ -53,6 +53,7 @@ def finish(app, requests):
         app.backend.on_chord_part_return(request, states.SUCCESS, value)
 
 
+@pytest.mark.quick
 def test_generator_header_is_published_as_it_is_produced_and_counted_once(sent, monkeypatch):
     app, published, counts, count = new_app(), [], [], Chord._count
     monkeypatch.setattr(Chord, "_count", lambda *args: counts.append(1) or count(*args))
@@ -128,6 +129,7 @@ def test_chain_that_fails_before_its_group_fails_the_chord(sent, last):
     assert "raised ValueError" in str(result.result)
 
 
+@pytest.mark.quick
 def test_body_that_cannot_be_published_is_a_callback_error(sent, monkeypatch):
     app = new_app()
     app.task(name="body", shared=False, typing=False)(finish)
@@ -146,6 +148,7 @@ def test_chord_expires_extends_the_lifetime(sent, clock, expires, is_kept):
     assert len(sent) == 1 + is_kept
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("expires", "state"), [(None, "PENDING"), (timedelta(hours=1), "FAILURE"), (0, "FAILURE")])
 def test_failures_have_their_own_lifetime(clock, expires, state):
     backend = new_app(result_expires=60, result_failure_expires=expires).backend
@@ -235,7 +238,6 @@ def test_members_of_groups_are_not_watched():
     assert member() is None
 
 
-@pytest.mark.matrix
 def test_callbacks_run_in_the_background_under_gevent(shared_path):
     program = """
 from gevent import monkey; monkey.patch_all()

@@ -12,7 +12,6 @@ from telha_queue.contrib.celery import revocations
 from telha_queue.contrib.celery.bindings import Bindings, Sweeper
 from tests.contrib.celery.support import SCOPE
 
-pytestmark = pytest.mark.matrix(keep=["directory"])
 DAY_SECS = 86_400
 
 
@@ -45,6 +44,7 @@ def test_revocation_applies_without_its_broadcast(app, monkeypatch):
     assert discarded(app) == [True, False, True, False]
 
 
+@pytest.mark.quick
 def test_step_is_revoked_before_it_is_published(app, monkeypatch):
     monkeypatch.setattr(revocations, "_CLOCK_SKEW_US", 0)
     task_id = str(uuid4())

@@ -5,7 +5,7 @@ import pytest
 from telha_queue.contrib.celery import revocations
 from tests.contrib.celery.test_revocations import discarded
 
-pytestmark = pytest.mark.matrix(keep=["directory"])
+pytestmark = pytest.mark.quick
 
 
 def test_stored_stamp_applies_until_the_worker_has_read_the_broadcast(app, monkeypatch):

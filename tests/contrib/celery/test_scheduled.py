@@ -39,6 +39,7 @@ def arguments_in(reply):
     return [entry["request"]["args"][0] for entry in reply]
 
 
+@pytest.mark.quick
 def test_each_request_lists_each_queue_once_in_order_of_eta(local):
     app, ask = local
     for value, queue, countdown in (1, "celery", 200), (2, "celery", 100), (3, "mail", 100), (4, "celery", None):
@@ -48,6 +49,7 @@ def test_each_request_lists_each_queue_once_in_order_of_eta(local):
     assert arguments_in(ask(ticket="second", queues=["celery", "mail"])) == [2, 3, 1]
 
 
+@pytest.mark.quick
 def test_query_task_finds_a_waiting_task(local):
     app, ask = local
     wanted, _ = (app.send_task("echo", [value], countdown=100) for value in (1, 2))
@@ -55,6 +57,7 @@ def test_query_task_finds_a_waiting_task(local):
     assert (task_id, state, request["args"]) == (wanted.id, "scheduled", [1])
 
 
+@pytest.mark.quick
 def test_tasks_that_a_worker_would_reject_or_a_reply_cannot_hold_are_omitted(local):
     app, ask = local
     app.send_task("unregistered", [1], countdown=100)
@@ -73,7 +76,6 @@ def test_scan_is_bounded(local, monkeypatch):
     assert len(ask()) == 4
 
 
-@pytest.mark.matrix
 def test_two_workers_list_a_task_once(app, broker):
     result = tasks.echo.apply_async([1], countdown=1000)
     with ExitStack() as workers:

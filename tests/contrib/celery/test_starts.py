@@ -15,7 +15,7 @@ from tests.contrib.celery.outcome_tasks import end, wait
 from tests.contrib.celery.support import SCOPE, kill, run_worker, wait_until
 from tests.contrib.celery.tasks import add
 
-pytestmark = [pytest.mark.usefixtures("app"), pytest.mark.matrix, on_directory]
+pytestmark = [pytest.mark.usefixtures("app"), on_directory]
 
 
 def started_ids(app, broker, waiting):

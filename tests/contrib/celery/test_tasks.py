@@ -14,7 +14,6 @@ from tests.conftest import TIMEOUT_SECS
 from tests.contrib.celery.support import CONTROL_SCOPE, SCOPE, STORES, open_broker, run_worker, wait_until
 from tests.contrib.celery.tasks import add, echo, fail, flaky, recruit, repeat
 
-pytestmark = pytest.mark.matrix(keep=["directory"])
 NODE = f"celery@{os.uname().nodename}"
 
 
@@ -39,6 +38,7 @@ def job_of(broker, result):
     return job
 
 
+@pytest.mark.quick
 def test_result_and_completed_job(broker):
     result = add.delay(2, 3)
     assert get(result) == 5
@@ -46,6 +46,7 @@ def test_result_and_completed_job(broker):
     assert (job.kind, job.state, job.attempts) == ("celery:add", JobState.COMPLETED, 0)
 
 
+@pytest.mark.quick
 def test_worker_is_listed(broker):
     [worker] = broker.queue.workers(SCOPE)
     assert worker.worker_id.rpartition("/")[2].startswith("celery@")

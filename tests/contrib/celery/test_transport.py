@@ -12,8 +12,6 @@ from telha_queue.errors import ConfigError, PayloadTooLarge
 from tests.conftest import TIMEOUT_SECS
 from tests.contrib.celery.support import CONTROL_SCOPE, SCOPE, wait_until
 
-pytestmark = pytest.mark.matrix(keep=["directory"])
-
 
 @pytest.fixture
 def connection(broker):
@@ -46,6 +44,7 @@ def test_priority_zero_runs_first(connection):
     assert receive(connection, consume(connection, "q"), 4) == ["None", "1", "5", "1000"]
 
 
+@pytest.mark.quick
 def test_bodies_and_names_survive(connection):
     names = ["a", "a:b", "a%3Ab", "ü\n", "x" * 200 + "1", "x" * 200 + "2"]
     for name in names:
@@ -55,7 +54,6 @@ def test_bodies_and_names_survive(connection):
         assert connection.default_channel.basic_get(name) is None
 
 
-@pytest.mark.matrix
 def test_message_migrated_from_another_transport(connection):
     with kombu.Connection("memory://") as source:  # encodes bodies in base64, as the Redis transport does
         publish(source, "migrated", {"n": 1})
@@ -63,7 +61,6 @@ def test_message_migrated_from_another_transport(connection):
     assert receive(connection, consume(connection, "migrated"), 1) == [{"n": 1}]
 
 
-@pytest.mark.matrix
 def test_oversized_message_is_rejected(connection, broker):
     with pytest.raises(PayloadTooLarge):
         publish(connection, "q", "x" * 2**21, retry=True)
@@ -83,7 +80,6 @@ def test_prefetch_limit_and_ack_from_another_thread(connection, broker):
     assert broker.queue.counts()[JobState.COMPLETED] == 2
 
 
-@pytest.mark.matrix
 def test_backlog_does_not_starve_another_of_many_queues(connection):
     publish(connection, "q0", *["backlog"] * 80)
     publish(connection, "q69", "urgent")
@@ -124,7 +120,6 @@ def test_close_releases_without_an_attempt(connection, broker):
 
 @pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
 @pytest.mark.parametrize("broker", ["directory"], indirect=True)
-@pytest.mark.matrix
 def test_forked_child_leaves_the_leases_alone(connection, broker):
     publish(connection, "q", 1)
     receive(connection, consume(connection, "q"), 1)
@@ -138,7 +133,6 @@ def test_forked_child_leaves_the_leases_alone(connection, broker):
     assert broker.queue.counts()[JobState.LEASED] == 1
 
 
-@pytest.mark.matrix
 def test_foreign_job_is_dead_and_blocks_nothing(connection, broker):
     for payload in (b"\xff", b"[]", b"{}"):
         broker.queue.enqueue(SCOPE, "q:other", payload)
@@ -169,13 +163,11 @@ def test_bindings_are_shared_between_connections(connection, broker):
     assert [job.kind for job in broker.queue.list()] == ["errors:message"]
 
 
-@pytest.mark.matrix
 def test_headers_exchange_is_rejected(connection):
     with pytest.raises(ConfigError, match="unsupported type 'headers'"):
         kombu.Queue("q", kombu.Exchange("by-header", "headers"))(connection).declare()
 
 
-@pytest.mark.matrix
 def test_control_messages_leave_nothing_behind(connection, broker):
     mailbox = kombu.Queue("node.pidbox", kombu.Exchange("pidbox", "fanout"), auto_delete=True)
     messages = []

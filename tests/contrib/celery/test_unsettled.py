@@ -11,7 +11,7 @@ from tests.contrib.celery.outcome_tasks import append, break_next, unstorable, w
 from tests.contrib.celery.support import SCOPE, run_worker, wait_until
 from tests.contrib.celery.tasks import add, echo
 
-pytestmark = [pytest.mark.usefixtures("app"), pytest.mark.matrix, on_directory]
+pytestmark = [pytest.mark.usefixtures("app"), on_directory]
 
 
 @pytest.mark.parametrize(("pool", "acks_late"), [("prefork", False), ("prefork", True), ("threads", True)])

@@ -11,6 +11,8 @@ from telha_queue.errors import ConfigError, InvalidScope, Unauthenticated
 from tests.contrib.celery.support import open_broker
 from tests.owners import owner_pids
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("url", "shown"),
@@ -43,6 +45,8 @@ def test_secret_is_kept_but_never_shown(url, shown):
         ("telha:///jobs?tls=true", "only URL parameter"),
         ("telha+mysql://app:s3cret@db/shop", "invalid queue URL"),
         ("telha+postgresql://app:s3cret/x@db/shop", "percent-encoded"),
+        ("telha+postgresql://app:s3cret#x@db/shop", "percent-encoded"),
+        ("telha+postgresql://app:1?s3cret@db/shop", "percent-encoded"),
         ("telha+postgresql://app:1/s3cret@db/shop", "percent-encoded"),
         ("telha+postgresql://app:x@s3cret@db/shop", "percent-encoded"),
         ("telha+postgresql://db/shop?password=s3cret", "PGPASSWORD"),

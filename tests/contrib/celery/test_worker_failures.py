@@ -18,7 +18,6 @@ def transitions(job):
     return [event.transition for event in job.events if event.transition not in ("extended", "checkpoint")]
 
 
-@pytest.mark.matrix
 def test_task_runs_again_after_kill(broker, gate):
     result = gated.delay(gate.getsockname())
     with run_worker(broker, *FLAGS, **SHORT_LEASE) as first, gate.accept()[0]:
@@ -30,7 +29,6 @@ def test_task_runs_again_after_kill(broker, gate):
     assert (job.crashes, job.lease_generation) == (1, 2)
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("pool", ["prefork", "solo", "threads"])
 def test_running_and_prefetched_tasks_outlast_the_lease(broker, gate, pool):
     def renewals():
@@ -46,7 +44,6 @@ def test_running_and_prefetched_tasks_outlast_the_lease(broker, gate, pool):
     assert [transitions(job) for job in broker.queue.list(SCOPE)] == [["enqueued", "leased", "completed"]] * 2
 
 
-@pytest.mark.matrix
 def test_warm_shutdown_finishes_one_task_and_releases_the_other(app, broker, gate):
     gated.delay(gate.getsockname())
     add.delay(1, 1)
@@ -61,7 +58,6 @@ def test_warm_shutdown_finishes_one_task_and_releases_the_other(app, broker, gat
     assert jobs == {"celery:gated": (JobState.COMPLETED, 0), "celery:add": (JobState.PENDING, 0)}
 
 
-@pytest.mark.matrix
 def test_task_that_kills_its_process_ends_up_dead(app, broker, capfd):
     app.conf.broker_transport_options = {"max_attempts": 2}
     poison.delay()
@@ -72,7 +68,6 @@ def test_task_that_kills_its_process_ends_up_dead(app, broker, capfd):
     assert f"job {job.job_id} (celery:poison) is dead" in capfd.readouterr().err
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("flag", ["--pool=solo", "--pool=threads", "--pool=gevent", "--max-tasks-per-child=1"])
 def test_other_pools(broker, flag):
     with run_worker(broker, "--without-mingle", "--concurrency=2", flag):
@@ -81,7 +76,6 @@ def test_other_pools(broker, flag):
         wait_until(lambda: broker.queue.counts(SCOPE)[JobState.COMPLETED] == 13)
 
 
-@pytest.mark.matrix
 def test_new_worker_learns_revocations(app, broker):
     def inspect(node):
         return app.control.inspect([node], timeout=0.5)
@@ -93,7 +87,6 @@ def test_new_worker_learns_revocations(app, broker):
             assert wait_until(inspect("b@test").revoked) == {"b@test": ["some-id"]}
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("broker", ["directory"], indirect=True)
 def test_task_survives_the_owner(broker, gate):
     result = gated.delay(gate.getsockname())

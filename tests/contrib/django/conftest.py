@@ -12,6 +12,7 @@ from django.db import connections
 from django.test import override_settings
 
 from telha_queue import Queue
+from telha_queue._internal import django_state
 
 PROJECT = Path(__file__).parent / "project"
 BACKEND = "telha_queue.contrib.django.TelhaBackend"
@@ -25,6 +26,13 @@ settings.configure(
     TASKS={"default": {"BACKEND": BACKEND, "QUEUES": ["default", "mail"]}},
 )
 django.setup()
+# Collecting this directory must not give the workers of all other tests Django's middleware.
+_is_set_up, django_state.is_set_up = django_state.is_set_up, lambda: False
+
+
+@pytest.fixture(autouse=True)
+def visible_to_workers(monkeypatch):
+    monkeypatch.setattr(django_state, "is_set_up", _is_set_up)
 
 
 @pytest.fixture

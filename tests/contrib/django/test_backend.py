@@ -71,7 +71,6 @@ def test_result_follows_the_job(backend, sent):
     assert (job.scope, job.kind, job.group) == (Scope.named("django"), "default:shop.tasks.echo", None)
 
 
-@pytest.mark.matrix(keep=["server"])
 @each_location
 def test_large_arguments_and_return_value(backend):
     text = "x" * 100_000
@@ -104,14 +103,12 @@ def test_priority_queue_name_and_run_after(backend):
     assert backend.get_result(results[4].id).task.priority == 100
 
 
-@pytest.mark.matrix
 def test_naive_times_without_use_tz(backend):
     with override_settings(USE_TZ=False):
         result = finish(backend, tasks.echo.using(run_after=datetime.now()).enqueue())
         assert result.task.run_after <= result.started_at <= datetime.now()
 
 
-@pytest.mark.matrix(keep=["directory"])
 @each_location
 def test_exception_fails_the_task_at_once(backend, sent):
     for error in (tasks.OutOfStock, ConnectionError, SystemExit):
@@ -124,7 +121,6 @@ def test_exception_fails_the_task_at_once(backend, sent):
         assert sent[-1] == ("finished", "FAILED", error)
 
 
-@pytest.mark.matrix
 def test_long_traceback_keeps_both_ends(backend):
     [error] = finish(backend, tasks.fail.enqueue("ValueError", "\0\udcff" + "é" * 9000 + "end")).errors
     assert error.exception_class is ValueError
@@ -132,7 +128,6 @@ def test_long_traceback_keeps_both_ends(backend):
     assert error.traceback.endswith("éend\n")
 
 
-@pytest.mark.matrix
 def test_unstorable_return_value_fails_the_task(backend, sent):
     for name, error in {"object": TypeError, "nan": ValueError, "huge": PayloadTooLarge}.items():
         result = finish(backend, tasks.return_invalid.enqueue(name))
@@ -154,6 +149,13 @@ def test_retry_on_and_max_attempts(location, configure, sent):
     backend.queue.retry(backend.scope, UUID(result.id))
     result.refresh()
     assert (result.status, result.attempts, len(result.errors), result.finished_at) == ("READY", 2, 2, None)
+
+
+def test_max_attempts_applies_to_a_job_that_was_enqueued_without_it(location, configure, sent):
+    configure(**location)
+    result = tasks.fail.enqueue("ConnectionError")
+    finish(configure(**location, RETRY_ON=[OSError], MAX_ATTEMPTS=1), result)
+    assert (result.status, [event[0] for event in sent]) == ("FAILED", ["enqueued", "started", "finished"])
 
 
 def test_context_counts_attempts(location, configure):
@@ -184,7 +186,6 @@ def test_cancellation_and_lost_worker(location, configure):
         assert reason in error.traceback
 
 
-@pytest.mark.matrix
 def test_failing_receiver_does_not_change_the_outcome(backend):
     def receiver(**kwargs):
         raise RuntimeError
@@ -198,7 +199,6 @@ def test_failing_receiver_does_not_change_the_outcome(backend):
             signal.disconnect(receiver)
 
 
-@pytest.mark.matrix
 def test_rejected_enqueue_stores_nothing(location, configure, sent):
     configure(**location)
     with pytest.raises(TypeError, match="Unsupported type"):
@@ -215,7 +215,6 @@ def test_rejected_enqueue_stores_nothing(location, configure, sent):
     assert backend.queue.list() == sent == []
 
 
-@pytest.mark.matrix
 def test_missing_results(backend, location, configure):
     call = json.dumps({"task": "shop.tasks.echo", "args": [], "kwargs": {}}).encode()
     elsewhere = backend.queue.enqueue(Scope.named("other"), "default:task", call)
@@ -256,11 +255,11 @@ def test_payload_cannot_import_or_call_anything_else(backend, tmp_path, monkeypa
     assert [job.last_error.startswith("BadPayload") for job in dead] == [True] * (len(malformed) + 2)
 
 
-@pytest.mark.matrix
 def test_task_under_another_name(backend):
     assert finish(backend, tasks.renamed.enqueue()).return_value == "found"
 
 
+@pytest.mark.quick
 def test_on_commit(backend, database):
     for is_rolled_back in True, False:
         with transaction.atomic():
@@ -288,7 +287,6 @@ def test_enqueue_joins_the_transaction(location, database, configure):
 
 
 @on_postgres
-@pytest.mark.matrix
 def test_stale_connections_are_replaced(backend, database, monkeypatch):
     def next_pid():
         result = tasks.backend_pid.enqueue()

@@ -20,6 +20,7 @@ from shop.models import Order
 from telha_queue import App
 from telha_queue.contrib.django import manage_connections
 from telha_queue.contrib.django.framework import signals
+from telha_queue.worker.hooks import with_django_middleware
 from tests.contrib.django.test_backend import work
 from tests.polling import TIMEOUT_SECS, wait_until
 
@@ -67,7 +68,6 @@ def query(sql, *parameters):
 
 
 @on_postgres
-@pytest.mark.matrix
 @pytest.mark.parametrize("form", FORMS)
 def test_connection_is_closed_after_a_job(run, form):
     pid = run(form)
@@ -75,7 +75,6 @@ def test_connection_is_closed_after_a_job(run, form):
 
 
 @on_postgres
-@pytest.mark.matrix(keep=["thread-*"])
 @pytest.mark.parametrize("form", FORMS)
 def test_persistent_connection_is_replaced_once_it_breaks(run, form):
     pid = run(form, CONN_MAX_AGE=None)
@@ -98,6 +97,53 @@ def test_async_jobs_do_not_wait_for_each_others_queries(shared_path):
     app.close()
 
 
+@pytest.mark.quick
+def test_listed_middleware_keeps_its_position_and_runs_once():
+    def other(job):
+        yield
+
+    assert with_django_middleware((other,)) == (manage_connections, other)
+    assert with_django_middleware((other, manage_connections)) == (other, manage_connections)
+
+
+LIFESPAN_SCRIPT = """
+import django
+from django.conf import settings
+from django.db import connection
+from telha_queue import App
+
+def orm():
+    settings.configure(DATABASES={"default": {"ENGINE": "django.db.backends.sqlite3", "NAME": "shop.db"}})
+    django.setup()
+    yield
+
+app = App("jobs", lifespan={"orm": orm})
+
+def is_new_connection():
+    was_closed = connection.connection is None
+    connection.ensure_connection()
+    return was_closed
+
+@app.task
+def thread() -> bool:
+    return is_new_connection()
+
+@app.task(process=True)
+def process() -> bool:
+    return is_new_connection()
+
+if __name__ == "__main__":
+    with app.worker(concurrency=1, processes=1):
+        assert [task.enqueue().result(60) for task in (thread, process) * 3] == [True] * 6
+"""
+
+
+def test_middleware_applies_if_the_lifespan_sets_django_up(tmp_path):
+    (tmp_path / "tasks.py").write_text(LIFESPAN_SCRIPT)
+    subprocess.run([sys.executable, "tasks.py"], cwd=tmp_path, check=True, timeout=120)
+
+
+@pytest.mark.quick
 def test_callers_transaction_and_query_count_survive_inline_jobs(database):
     app, signalled = App("unused", middleware=[manage_connections]), []
 
@@ -132,7 +178,6 @@ def test_worker_clears_the_query_log(backend, database):
     assert logged == [0, 0]
 
 
-@pytest.mark.matrix
 def test_middleware_needs_neither_settings_nor_the_tasks_framework():
     code = "import sys; from telha_queue.contrib.django import manage_connections; print(*sys.modules)"
     modules = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stdout.split()

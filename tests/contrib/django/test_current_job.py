@@ -52,6 +52,7 @@ def test_rollback_is_not_reported_as_success(location, database, configure, fini
     assert (finished, Order.objects.count()) == ([("FAILED", None)], 0)
 
 
+@pytest.mark.quick
 @each_task
 def test_isolated_queue_ignores_the_connection(location, database, configure, task):
     with django_tests():

@@ -54,6 +54,15 @@ def test_configured_queue_is_left_alone(configure_project, location):
     assert job_ids(backend) == [real.id]
 
 
+def test_outbox_outside_tests_leaves_the_real_queue_in_use(configure_project, location, monkeypatch):
+    backend = configure_project(**location)
+    before = tasks.echo.enqueue()
+    monkeypatch.setattr("django.core.mail.outbox", [], raising=False)  # as the locmem email backend does
+    after = tasks.echo.enqueue()
+    assert job_ids(backend) == [before.id, after.id]
+
+
+@pytest.mark.quick
 def test_database_is_ignored_and_config_applies(configure_project, database, tmp_path):
     address, config = f"postgresql:///shop?host={tmp_path}", QueueConfig(max_payload_bytes=2000)
     backend = configure_project(ADDRESS=address, DATABASE="default", CONFIG=config)
@@ -77,6 +86,7 @@ def test_overridden_location_is_used(configure_project, configure, location, tmp
     assert not (tmp_path / "project").exists()
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("name", "more"), [("project/", {}), ("link", {}), ("other", {"ISOLATE_TESTS": True})])
 def test_other_overrides_stay_isolated(configure_project, configure, tmp_path, name, more):
     (tmp_path / "link").symlink_to(tmp_path / "project")
@@ -87,6 +97,7 @@ def test_other_overrides_stay_isolated(configure_project, configure, tmp_path, n
     assert not (tmp_path / name).exists()
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("name", ["project", "link"])
 @pytest.mark.parametrize("order", [1, -1])
 def test_a_directory_and_its_socket_are_one_queue(configure_project, configure, tmp_path, name, order):

@@ -72,7 +72,6 @@ def wait(result):
     return result
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("location", ["directory", "server", "postgres"], indirect=True)
 def test_task_runs_again_after_kill(start):
     result = tasks.order_after_input.enqueue("book")
@@ -102,7 +101,6 @@ def test_sigterm_lets_running_tasks_finish(start):
         assert result.status == status
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("style", ["sync", "async"])
 def test_task_that_outlasts_the_grace_period_is_released(start, style):
     result = tasks.wait_forever.enqueue() if style == "async" else tasks.order_after_input.enqueue("book")
@@ -113,7 +111,6 @@ def test_task_that_outlasts_the_grace_period_is_released(start, style):
     assert (result.status, result.errors) == ("READY", [])
 
 
-@pytest.mark.matrix(keep=["server"])
 @pytest.mark.parametrize("location", ["directory", "server", "tcp", "postgres"], indirect=True)
 def test_gunicorn_forks_after_enqueueing(start):
     with socket.create_server(("127.0.0.1", 0)) as listener:
@@ -129,7 +126,6 @@ def test_gunicorn_forks_after_enqueueing(start):
     assert server.wait(TIMEOUT_SECS) == 0
 
 
-@pytest.mark.matrix
 def test_guide(start, tmp_path):
     """Each block that starts with a file name is appended to that file of a new project."""
     assert start("-m", "django", "startproject", "mysite", tmp_path, env=None).wait(TIMEOUT_SECS) == 0

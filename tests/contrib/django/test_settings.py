@@ -13,10 +13,7 @@ from django.test import override_settings
 from shop import tasks
 
 from telha_queue import JobState
-from telha_queue.contrib.django import options
-from telha_queue.contrib.django.backend import TelhaBackend
 from telha_queue.contrib.django.framework import base, task_backends
-from telha_queue.contrib.private_names import warn_of_missing
 
 numbers = count()
 
@@ -75,6 +72,7 @@ def test_invalid_options(configure, options, text):
         tasks.echo.enqueue()
 
 
+@pytest.mark.quick
 def test_missing_task_module_fails_the_checks(configure):
     configure(PATH="/jobs", TASK_MODULES=["missing_tasks"])
     assert messages() == [("telha_queue.E001", "No module named 'missing_tasks'")]
@@ -94,7 +92,6 @@ def test_threads_share_one_queue(backend, run_concurrently):
     assert backend.queue.list() == []
 
 
-@pytest.mark.matrix
 def test_changed_settings_select_another_queue(location, configure, tmp_path):
     first = configure(**location).queue
     tasks.echo.enqueue()
@@ -113,7 +110,6 @@ def test_backends_have_separate_scopes(backend, location):
             assert (result.status, result.backend) == (status, "a")
 
 
-@pytest.mark.matrix
 def test_tasks_without_a_kind_of_their_own(location, configure, make_module):
     from shop import reports
 
@@ -131,7 +127,6 @@ def test_tasks_without_a_kind_of_their_own(location, configure, make_module):
     ]
 
 
-@pytest.mark.matrix
 def test_project_that_outgrows_the_limit_on_kinds(location, configure, make_module):
     room = 64 - 2 - sum(isinstance(value, base.Task) for value in vars(tasks).values())
     modules = [make_module(f"task_{number}" for number in range(size)) for size in (room, 1, 100)]
@@ -153,6 +148,7 @@ def test_project_that_outgrows_the_limit_on_kinds(location, configure, make_modu
         (["default"], ["--backend=other"], "'other' doesn't exist"),
         (["default"], ["--exclude-queues=male"], "unknown queue 'male'; QUEUES has default"),
         (["default", "mail"], ["--exclude-queues=mail,default"], "leaves no queue"),
+        (["default", "mail"], ["--exclude-queues=mail", "--exclude-queues=default"], "only once"),
         (["default"], ["--max-tasks=0"], "at least 1, not 0"),
         pytest.param(["default"], ["--max-memory=1M"], "limit of 1.0 MiB is too low", marks=pytest.mark.linux),
         (["default"], ["--max-memory=lots"], "--max-memory: 'lots' is not a size"),
@@ -192,6 +188,7 @@ def test_command_can_turn_off_early_reclaiming(backend, monkeypatch):
     assert opened
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("engine", "errors"), [("sqlite3", ["telha_queue.E003"]), ("postgresql", [])])
 def test_database_must_be_postgresql(configure, monkeypatch, engine, errors):
     database = connections.settings["default"] | {"ENGINE": f"django.db.backends.{engine}"}
@@ -201,17 +198,8 @@ def test_database_must_be_postgresql(configure, monkeypatch, engine, errors):
     del connections[engine]
 
 
+@pytest.mark.quick
 def test_command_rejects_other_backends():
     other = f"{base.__package__}.backends.dummy.DummyBackend"
     with override_settings(TASKS={"default": {"BACKEND": other}}), pytest.raises(CommandError, match="DummyBackend"):
         call_command("telha_worker")
-
-
-def test_only_a_missing_private_name_is_reported(monkeypatch, caplog):
-    warn_of_missing.cache_clear()
-    options._check_test_state.cache_clear()
-    TelhaBackend("other", {})
-    with monkeypatch.context() as patch:
-        patch.delattr("django.test.utils._TestState")
-        assert not options.is_testing()
-    assert [text.split()[0] for text in caplog.messages] == ["django.test.utils._TestState"]

@@ -8,12 +8,13 @@ import pytest
 
 from telha_queue import QueueConfig
 from telha_queue.testing import ManualClock, memory_queue
+from tests import selection
 
 os.environ.setdefault("PYDANTIC_AI_NO_BANNER", "1")
 
 
-def pytest_ignore_collect(config):
-    return True if config.getoption("--quick") else None
+def pytest_ignore_collect():
+    return True if selection.is_quick else None
 
 
 @pytest.fixture

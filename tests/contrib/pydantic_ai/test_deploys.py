@@ -27,18 +27,28 @@ def deployed(queue, before, after):
 
 
 @pytest.mark.parametrize(("before", "after"), [("a", "x"), ("abc", "xbz"), ("aa", "xx"), ("aa", "xa")])
-def test_reworded_prompt_keeps_its_replies(queue, caplog, before, after):
+def test_reworded_prompt_keeps_its_replies_once_declared(queue, before, after):
     agent = (script := Script()).agent()
     run = deployed(queue, asking(agent, before), asking(agent, after))
+    assert "call flow.changed('support')" in run.run().last_error
+    run.function = declaring(asking(agent, after))
+    run.retry()
     assert run.result() == [f"{prompt} #{number}" for number, prompt in enumerate(before, 1)]
     assert script.requests == len(before)
-    assert ["has another prompt" in each for each in caplog.messages] == [True]
+
+
+def declaring(function):
+    async def workflow(flow):
+        flow.changed("support")
+        return await function(flow)
+
+    return workflow
 
 
 @pytest.mark.parametrize(("before", "after"), [("ab", "ba"), ("ab", "b"), ("a", "xa"), ("ab", "xab"), ("abc", "xc")])
 def test_stored_prompt_at_another_run_stops_the_workflow(queue, before, after):
     agent = (script := Script()).agent()
-    error = deployed(queue, asking(agent, before), asking(agent, after)).run().last_error
+    error = deployed(queue, asking(agent, before), declaring(asking(agent, after))).run().last_error
     assert error.startswith("StepMismatch")
     assert "a stored prompt appears at another run" in error
     assert script.requests == len(before)

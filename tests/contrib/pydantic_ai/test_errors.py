@@ -275,9 +275,10 @@ def test_reply_that_was_cut_off_is_requested_again(queue, state):
     assert (Run(queue, catching(replying(state, state, "complete"), seen)).result(), seen) == ("complete #3", [])
 
 
-def test_last_attempt_keeps_an_incomplete_reply_with_a_warning(queue, caplog):
-    assert Run(queue, answering(replying("incomplete"))).result() == "incomplete #3"
-    assert sum("keeps a reply that ended before its last event" in each for each in caplog.messages) == 1
+def test_last_attempt_does_not_keep_an_incomplete_reply(queue):
+    record = Run(queue, answering(replying("incomplete"))).run()
+    assert (record.dead_reason, record.attempts) == ("attempts", 3)
+    assert "the reply ended before its last event" in record.last_error
 
 
 def test_last_attempt_raises_the_error_of_an_empty_reply(queue):
@@ -293,7 +294,7 @@ def hanging(calls, **options):
     return Script("hang").agent(Tool(hang, **options))
 
 
-@pytest.mark.parametrize(("transient", "attempts"), [((), 1), ((exceptions.RunTimedOut,), 3)])
+@pytest.mark.parametrize(("transient", "attempts"), [((), 1), ((exceptions.RunTimedOut,), 3), ((TimeoutError,), 3)])
 @pytest.mark.parametrize("is_grouped", [False, True])
 def test_timeout_of_a_run_is_retried_only_if_a_rule_names_it(queue, is_grouped, transient, attempts):
     run_agent = answering(hanging([]), timeout=0.3)
@@ -380,20 +381,22 @@ def test_resumed_run_gets_a_new_deadline(queue):
 
 
 @pytest.mark.parametrize("is_of_run", [True, False])
-def test_workflow_that_goes_on_after_a_timeout_is_told_which_kind_to_avoid(queue, is_of_run):
-    calls = []
+def test_workflow_goes_on_after_a_timeout_which_a_replay_repeats(queue, is_of_run):
+    calls, errors = [], []
 
     async def workflow(flow):
-        run = asyncio.create_task(hanging(calls).run("go", timeout=2 if is_of_run else None))
-        while not (calls or run.done()):
-            await asyncio.sleep(0)  # sleep: takes no time
-        if not is_of_run:
-            run.cancel()
-        await asyncio.gather(run, return_exceptions=True)
-        await flow.step("apologize", str)
+        secs = 3600 if errors else 2
+        try:
+            async with asyncio.timeout(None if is_of_run else secs):
+                await hanging(calls).run("go", timeout=secs if is_of_run else None)
+        except Exception as error:  # noqa: BLE001
+            errors.append(type(error).__name__)
+        await flow.wait("resume")
 
-    summary = Run(queue, workflow).run().last_error.splitlines()[0]
-    assert ("timeout=" in summary, "set timeouts on the model and the tools" in summary) == (is_of_run, True)
+    (run := Run(queue, workflow)).run()
+    run.signal("resume")
+    run.result()
+    assert (errors, len(calls)) == (["RunTimedOut" if is_of_run else "TimeoutError"] * 2, 1)
 
 
 @pytest.mark.parametrize("place", ["workflow", "handled", "tool", "task"])

@@ -1,7 +1,10 @@
 """A replay gives each request and tool call of an agent its own value."""
 
 import asyncio
+import threading
+from functools import partial
 
+import anyio
 import pytest
 from opentelemetry.sdk.trace import TracerProvider
 from opentelemetry.sdk.trace.export import SimpleSpanProcessor
@@ -16,6 +19,8 @@ from telha_queue.testing import memory_queue
 from telha_queue.worker import Permanent, Retry
 from telha_queue.workflows import current_flow
 from tests.contrib.pydantic_ai.support import Counted, Script, answering
+from tests.contrib.pydantic_ai.toolset_kinds import MCP_KINDS, calling, mcp_toolset, runner
+from tests.polling import TIMEOUT_SECS
 from tests.workflows.harness import Run, pass_turns
 
 
@@ -214,12 +219,52 @@ def test_agent_outside_an_async_workflow_runs_as_usual():
 
     @app.workflow
     def blocking(flow: Flow) -> str:
-        return asyncio.run(agent.run("sync")).output
+        return flow.step("ask", lambda: asyncio.run(agent.run("sync")).output)
 
     assert asyncio.run(agent.run("alone")).output == "alone a1 a2 #2"
     with app.testing():
         assert plain.enqueue().result(0) == "task a3 a4 #4"
-        assert ((run := blocking.enqueue()).result(0), run.steps()) == ("sync a5 a6 #6", [])
+        assert ((run := blocking.enqueue()).result(0), len(run.steps())) == ("sync a5 a6 #6", 1)
+
+
+def test_runs_whose_threads_change_their_order_replay_without_a_stall(queue, monkeypatch):
+    monkeypatch.setattr("telha_queue.workflows.overlap.stored.STALL_SECS", 3600)
+    script = Script("a")
+
+    async def workflow(_flow, is_replay):
+        first = "y" if is_replay else "x"
+        lock, has_lock = asyncio.Lock(), threading.Event()
+        agent = script.agent(Counted("a").tool)
+
+        async def branch(prompt):
+            # The library runs sync hooks like this, and the workflow does not see those threads.
+            await anyio.to_thread.run_sync(int if prompt == first else partial(has_lock.wait, TIMEOUT_SECS))
+            async with lock:
+                has_lock.set()
+                return (await agent.run(prompt)).output
+
+        return await asyncio.gather(*map(branch, "xy"))
+
+    answers, _ = replayed(queue, workflow)
+    assert (answers, script.requests) == (["x a1 #2", "y a2 #4"], 4)
+
+
+@pytest.mark.parametrize("kind", MCP_KINDS)
+def test_runs_with_an_mcp_session_replay_without_a_stall(queue, monkeypatch, tmp_path, kind):
+    monkeypatch.setattr("telha_queue.workflows.overlap.stored.STALL_SECS", 3600)
+    effects, ledger = [], tmp_path / "ledger"
+
+    async def workflow(flow, _is_replay):
+        run = runner(kind, calling(["a b", "c"], effects), mcp_toolset(ledger))
+
+        async def branch(prompt):
+            return await flow.step("save", str.upper, (await run(prompt)).output)
+
+        return await asyncio.gather(*map(branch, "xy"))
+
+    answers, _ = replayed(queue, workflow)
+    assert (answers, len(effects)) == (["X A B C", "Y A B C"], 6)
+    assert sorted(each for each in ledger.read_text().split() if each != "start") == [*"aabbcc"]
 
 
 async def approve(ctx, requests):

@@ -1,5 +1,6 @@
 """How a tool of a late toolset leaves its step, and what the user is told about a tool that cannot be one."""
 
+import asyncio
 from copy import copy
 from dataclasses import dataclass, field, replace
 from types import SimpleNamespace
@@ -11,7 +12,7 @@ from pydantic_ai.capabilities import AbstractCapability, PrefixTools
 from telha_queue import JobState
 from telha_queue.contrib.pydantic_ai import TelhaDurability
 from telha_queue.workflows import current_flow
-from tests.contrib.pydantic_ai.support import Counted, Script
+from tests.contrib.pydantic_ai.support import Counted, Script, answering
 from tests.contrib.pydantic_ai.toolset_kinds import LATE_KINDS, calling, mcp_toolset, runner
 from tests.workflows.harness import Run
 
@@ -86,40 +87,66 @@ class Cart:
     items: list[str] = field(default_factory=list)
 
 
-@pytest.mark.parametrize(("durable", "items", "warnings"), [(None, [], 1), (False, ["a", "b"], 0)])
-def test_tool_that_changes_deps_needs_the_opt_out(queue, caplog, durable, items, warnings):
+@pytest.mark.parametrize("deps_type", [Cart, SimpleNamespace])
+def test_tool_that_changes_deps_needs_the_opt_out(queue, deps_type):
     async def act(ctx: RunContext, how: str) -> str:
         ctx.deps.items.append(how)
         return how
 
-    run_agent = runner("decorator", calling(["a", "b"], []), act, durable=durable)
+    def shopping(durable):
+        async def workflow(flow):
+            run_agent = runner("decorator", calling(["a", "b"], []), act, durable=durable)
+            await resuming(run_agent, deps=(cart := deps_type(items=[])))(flow)
+            return cart.items
 
-    async def workflow(flow):
-        await resuming(run_agent, deps=(cart := Cart()))(flow)
-        return cart.items
+        return workflow
 
-    assert finish(Run(queue, workflow)) == items
-    assert ["deps changed" in each and "durable=False" in each for each in caplog.messages] == [True] * warnings
-
-
-def test_change_to_deps_of_a_plain_class_causes_a_warning(queue, caplog):
-    async def act(ctx: RunContext, how: str) -> str:
-        ctx.deps.items.append(how)
-        return how
-
-    async def workflow(_flow):
-        await runner("run", calling(["a"], []), act)("go", deps=SimpleNamespace(items=[]))
-
-    Run(queue, workflow).result()
-    assert ["deps changed" in each for each in caplog.messages] == [True]
+    record = (run := Run(queue, shopping(None))).run()
+    assert (record.dead_reason, record.attempts) == ("not_retryable", 1)
+    assert "deps changed" in record.last_error
+    assert "durable=False" in record.last_error
+    run.function = shopping(False)
+    run.retry()
+    assert finish(run) == ["a", "b"]
 
 
-def test_tool_that_only_reads_deps_causes_no_warning(queue, caplog):
+@pytest.mark.parametrize("outlasts_step", [False, True])
+def test_workflow_code_may_change_deps_beside_a_step(queue, outlasts_step):
+    has_begun, has_changed, has_ended = asyncio.Event(), asyncio.Event(), asyncio.Event()
+
+    async def read() -> str:
+        has_begun.set()
+        await has_changed.wait()
+        has_ended.set()
+        return "read"
+
+    async def add(ctx: RunContext) -> str:
+        await has_begun.wait()
+        ctx.deps.items.append("lamp")
+        asyncio.get_running_loop().call_later(0.01, has_changed.set)
+        if outlasts_step:
+            await has_ended.wait()
+        return "added"
+
+    agent = Script("read add").agent(read, Tool(add, durable=False))
+    assert Run(queue, answering(agent, deps=Cart())).result() == "go read added #2"
+
+
+def test_tool_that_only_reads_deps_is_accepted(queue, caplog):
     async def act(ctx: RunContext, how: str) -> str:
         return ctx.deps.items[0]
 
     workflow = resuming(runner("run", calling(["a"], []), act), deps=Cart(["lamp"]))
     assert (finish(Run(queue, workflow)), caplog.messages) == ("go lamp", [])
+
+
+def test_client_as_deps_may_change_its_own_state(queue):
+    async def fetch(ctx: RunContext) -> str:
+        ctx.deps._state, ctx.deps.cached_connection = "opened", object()
+        return "page"
+
+    workflow = answering(Script("fetch").agent(fetch), deps=SimpleNamespace(_state="unopened", url="/"))
+    assert Run(queue, workflow).result() == "go page #2"
 
 
 def test_wrapper_that_answers_a_call_itself_is_reported_once(queue, caplog):

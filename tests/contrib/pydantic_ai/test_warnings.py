@@ -1,4 +1,4 @@
-"""The user is told, once, where an agent cannot do in a workflow what it does outside one."""
+"""The user is told where an agent cannot do in a workflow what it does outside one."""
 
 import asyncio
 
@@ -7,10 +7,11 @@ from pydantic_ai import Agent
 
 from telha_queue import App, AsyncFlow, Flow
 from telha_queue.contrib.pydantic_ai import TelhaDurability
+from telha_queue.errors import JobFailed
 
 
-@pytest.mark.parametrize(("place", "warnings"), [("between steps", 1), ("step", 0), ("task", 0), ("async step", 0)])
-def test_agent_between_the_steps_of_a_def_workflow(caplog, place, warnings):
+@pytest.mark.parametrize("place", ["between steps", "step", "task", "async step"])
+def test_agent_between_the_steps_of_a_def_workflow(place):
     app, agent = App("unused"), Agent("test", name="billing", capabilities=[TelhaDurability()])
 
     @app.task
@@ -26,9 +27,12 @@ def test_agent_between_the_steps_of_a_def_workflow(caplog, place, warnings):
         return await flow.step("ask", lambda: ask())
 
     with app.testing():
-        for _ in range(2):
-            {"task": ask, "async step": settle_async}.get(place, settle).enqueue().result(0)
-    assert ["async def" in each and "'billing'" in each for each in caplog.messages] == [True] * warnings
+        handle = {"task": ask, "async step": settle_async}.get(place, settle).enqueue()
+        if place == "between steps":
+            with pytest.raises(JobFailed, match=r"InvalidStep: agent 'billing' .* async def"):
+                handle.result(0)
+        else:
+            assert handle.result(0) == "success (no tool calls)"
 
 
 async def ignore_events(context, events):

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from argparse import ArgumentParser, BooleanOptionalAction
+from argparse import Action, ArgumentError, ArgumentParser, BooleanOptionalAction, Namespace
 from contextlib import ExitStack
+from functools import partial
 from typing import Any
 
 from django.core.exceptions import ImproperlyConfigured
@@ -26,6 +27,15 @@ _WORKER_SETTINGS = (
 )
 
 
+class _Once(Action):
+    """Stores an option's value. The default action would silently keep only the last of several."""
+
+    def __call__(self, parser: ArgumentParser, namespace: Namespace, value: object, flag: str | None = None) -> None:
+        if getattr(namespace, self.dest) is not None:
+            raise ArgumentError(self, "can be given only once")
+        setattr(namespace, self.dest, value)
+
+
 class Command(BaseCommand):
     """Runs a `Worker` and exits with its exit code."""
 
@@ -36,21 +46,21 @@ class Command(BaseCommand):
             super().run_from_argv(argv)
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        add = parser.add_argument
-        add("--backend", default="default", metavar="ALIAS", help="The key in TASKS. Default: default.")
+        add, once = parser.add_argument, partial(parser.add_argument, action=_Once)
+        once("--backend", metavar="ALIAS", help="The key in TASKS. Default: default.")
         add("--queue", action="append", default=[], metavar="NAME", help="Run only this queue. Can be repeated.")
-        add("--exclude-queues", default="", metavar="NAMES", help="Do not run these queues, separated by commas.")
+        once("--exclude-queues", metavar="NAMES", help="Do not run these queues, separated by commas.")
         add("--batch", action="store_true", help="Exit when no task is running or due.")
         add("--wait-for-limits", action="store_true", help="With --batch, also wait for tasks that limits hold back.")
-        add("--max-tasks", type=int, metavar="N", help="Exit after running N tasks.")
-        add("--worker-id", metavar="ID", help="The name in results and listings. Must be unique. Default: generated.")
-        add("--concurrency", type=int, metavar="N", help="Maximum number of running tasks. Default: 16.")
-        add("--grace-secs", type=float, metavar="SECS", help="Time for tasks to finish after SIGTERM. Default: 30.")
-        add("--lease-ttl-secs", type=float, metavar="SECS", help="How long tasks stay leased if the machine is lost.")
+        once("--max-tasks", type=int, metavar="N", help="Exit after running N tasks.")
+        once("--worker-id", metavar="ID", help="The name in results and listings. Must be unique. Default: generated.")
+        once("--concurrency", type=int, metavar="N", help="Maximum number of running tasks. Default: 16.")
+        once("--grace-secs", type=float, metavar="SECS", help="Time for tasks to finish after SIGTERM. Default: 30.")
+        once("--lease-ttl-secs", type=float, metavar="SECS", help="How long tasks stay leased if the machine is lost.")
         add("--early-reclaim", action=BooleanOptionalAction, help="Reclaim dead workers' tasks at once. Default: yes.")
-        add("--health", metavar="ADDRESS", help="Serve health and status at a loopback HOST:PORT or unix:PATH.")
+        once("--health", metavar="ADDRESS", help="Serve health and status at a loopback HOST:PORT or unix:PATH.")
         add("--health-public", action="store_true", help="Allow any host in --health; serve only probes and metrics.")
-        add("--max-memory", metavar="SIZE", help="Finish the tasks and exit with 10 above this much memory, e.g. 2GiB.")
+        once("--max-memory", metavar="SIZE", help="Finish the tasks and exit with 10 above this memory use, e.g. 2GiB.")
 
     def handle(self, *args: str, **options: Any) -> None:
         settings = {name: options[name] for name in _WORKER_SETTINGS if options[name] is not None}
@@ -60,7 +70,7 @@ class Command(BaseCommand):
             except ValueError as error:
                 raise CommandError(f"--max-memory: {error}") from None
         try:
-            backend = task_backends[options["backend"]]
+            backend = task_backends[options["backend"] or "default"]
             if not isinstance(backend, TelhaBackend):
                 raise ImproperlyConfigured(
                     f"TASKS[{backend.alias!r}] uses {type(backend).__name__}; select a TelhaBackend with --backend"
@@ -69,7 +79,7 @@ class Command(BaseCommand):
                 raise CommandError(f"--max-tasks must be at least 1, not {options['max_tasks']}")
             if options["wait_for_limits"] and not options["batch"]:
                 raise CommandError("--wait-for-limits requires --batch")
-            names = _select_queues(backend, options["queue"], options["exclude_queues"])
+            names = _select_queues(backend, options["queue"], options["exclude_queues"] or "")
             worker = backend.create_worker(names, **settings)
             if self._called_from_command_line:
                 _close_databases()

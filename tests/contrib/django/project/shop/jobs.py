@@ -9,11 +9,10 @@ from django.apps import apps
 from django.db import connection
 
 from telha_queue import App, AsyncFlow, Flow
-from telha_queue.contrib.django import manage_connections
 
 if not apps.ready:
     django.setup()
-app = App(os.environ.get("SHOP_QUEUE"), middleware=[manage_connections])
+app = App(os.environ.get("SHOP_QUEUE"))
 
 
 def backend_pid() -> int:
