@@ -10,11 +10,12 @@ from typing import Any, NamedTuple
 
 from telha_queue._internal.last_snapshot import FILE_NAME as LAST_SNAPSHOT_NAME
 from telha_queue.config import ENV_PREFIX, QueueConfig
+from telha_queue.doctor.deaths import check_deaths
 from telha_queue.doctor.hosts import NETWORK_TYPES, Host, TenantHost
 from telha_queue.doctor.results import NOT_APPLICABLE, NOT_CHECKED, PASSED, WARNING, NotApplicable, Result, Unknown
 from telha_queue.doctor.schedules import survey
 from telha_queue.engines.rules.retention import may_purge_sooner
-from telha_queue.errors import JobError, ServerUnreachable, UnsupportedByEngine
+from telha_queue.errors import JobError, ServerUnreachable
 from telha_queue.job import Exact, JobRecord, JobState, listed_at
 from telha_queue.model.workflow_rows import place_of
 from telha_queue.queue import Queue
@@ -73,13 +74,11 @@ def _disk_space(subject: _Subject) -> Result:
 
 
 def _age_us(settings: dict[str, Setting], name: str) -> int:
-    """Return a setting in microseconds, or 0 if an older owner or server lacks it."""
-    return round(settings[name].value * 1_000_000) if name in settings else 0
+    return round(float(settings[name].value) * 1_000_000)
 
 
 def _retention(subject: _Subject) -> Result:
     settings = subject.host.settings()
-    purge = settings["purge_after_secs"]
     purge_us, completed_us = _age_us(settings, "purge_after_secs"), _age_us(settings, "purge_completed_after_secs")
     if completed_us:
         others = f"are purged after {duration(purge_us)}" if purge_us else "are kept forever"
@@ -88,7 +87,7 @@ def _retention(subject: _Subject) -> Result:
         return Result(PASSED, f"finished jobs are purged after {duration(purge_us)}")
     try:
         outlook, capacity_days = _forecast(subject.host)
-    except (Unknown, UnsupportedByEngine) as error:
+    except Unknown as error:
         outlook, capacity_days = f"the days until the disk fills cannot be estimated: {error}", math.inf
     days = max(
         int(min(_SUGGESTED_RETENTION_DAYS, capacity_days / 2)),  # compaction needs room too
@@ -97,8 +96,6 @@ def _retention(subject: _Subject) -> Result:
     )
     message = f"finished jobs are kept forever; {outlook}"
     remedy = f"permanently delete jobs {plural(days, 'day')} after they finish"
-    if purge.source == "older":  # a release without stored settings
-        return Result(WARNING, message, f"{remedy}: restart with {ENV_PREFIX}PURGE_AFTER_SECS={days * _DAY_SECS}")
     return Result(WARNING, message, remedy, f"telha config set purge_after_secs={days}d")
 
 
@@ -166,6 +163,10 @@ def _workers(subject: _Subject) -> Result:
         remedy += f"; if you have deleted the periodic tasks among them ({periodic}), cancel their leftover ticks"
         return Result(WARNING, message, remedy, " ".join(["telha jobs cancel", *(str(job.job_id) for job in ticks)]))
     return Result(WARNING, message, remedy, "telha worker MODULE")
+
+
+def _dead_jobs(subject: _Subject) -> Result:
+    return check_deaths(without_internal(subject.host.queue), subject.scopes)
 
 
 def _pending_ticks(queue: Queue, entry: UnservedKind) -> list[JobRecord]:
@@ -242,11 +243,9 @@ def _listed(values: Collection[Any]) -> str:
 
 
 def _open_server(subject: _Subject) -> Result:
-    if subject.host.has_tokens():
-        return Result(PASSED, "a server's TCP addresses require a token")
-    addresses = subject.host.addresses()
+    addresses = () if subject.host.has_tokens() else subject.host.addresses()
     if not (exposed := [address for address in addresses if not address.startswith("unix:")]):
-        return Result(PASSED, "the server has only Unix sockets" if addresses else "no server owns the directory")
+        return Result(PASSED, "no TCP address is open to clients without a token")
     return Result(
         WARNING,
         f"there are no tokens, so anyone who can reach {' or '.join(exposed)} has full access",
@@ -303,6 +302,7 @@ CHECKS = {
     "migration": Check("Pending migration", _migration),
     "reaper": Check("No reaper", _reaper),
     "workers": Check("Kinds without a worker", _workers),
+    "dead_jobs": Check("Many dead jobs", _dead_jobs),
     "schedules": Check("Stopped or overdue schedules", _schedules),
     "backup": Check("Old backup", _backup),
     "open_server": Check("Open server", _open_server),

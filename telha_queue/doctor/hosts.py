@@ -11,9 +11,8 @@ from typing import TYPE_CHECKING, Any, Never, cast
 
 from telha_queue._internal.platform import has_rocksdb
 from telha_queue.doctor.results import NotApplicable, Unknown
-from telha_queue.engines.optional import has_database, shares_directory
 from telha_queue.engines.rules.settings import STORABLE
-from telha_queue.errors import JobError, UnsupportedByEngine
+from telha_queue.errors import JobError, StorageError
 from telha_queue.queue import Queue
 from telha_queue.render.disk import DiskUsage, directory_of, directory_usage
 from telha_queue.reports import Setting
@@ -56,10 +55,7 @@ class Host:
 
     def settings(self) -> dict[str, Setting]:
         """Return the settings by which the queue is reaped."""
-        try:
-            return self.queue.settings()
-        except UnsupportedByEngine:
-            return {name: Setting(getattr(self.queue.config, name), "older") for name in STORABLE}
+        return self.queue.settings()
 
     def requests(self) -> Requests:
         """Return the settings of the running processes."""
@@ -82,11 +78,11 @@ class Host:
         self._unknown()
 
     def addresses(self) -> Sequence[str]:
-        """Return the listen addresses of the queue's server, if it has one."""
+        """Return the addresses at which the queue's server needs no token while the queue has none."""
         self._unknown()
 
     def has_tokens(self) -> bool:
-        """Return whether TCP addresses require a token."""
+        """Return whether a token was ever created, which ends anonymous access."""
         self._unknown()
 
     def schema(self) -> tuple[int, int, int]:
@@ -162,8 +158,7 @@ class DirectoryHost(StorageHost):
     def requests(self) -> Requests:
         if self._is_idle:
             return {}
-        explicit = self._owner.get("all_explicit", self._owner["explicit"])
-        return {name: [value] for name, value in explicit.items() if name in STORABLE}
+        return {name: [value] for name, value in self._owner["all_explicit"].items() if name in STORABLE}
 
     def disk(self) -> DiskUsage:
         return directory_usage(self._path)
@@ -201,12 +196,7 @@ class DirectoryHost(StorageHost):
     def _owner(self) -> dict[str, Any]:
         from telha_queue.shared.service import describe_process  # deferred: loads RocksDB
 
-        if not shares_directory(self.queue._engine):
-            return describe_process(self.queue, ())
-        try:
-            return dict(self.queue._engine.describe_owner())
-        except UnsupportedByEngine:
-            raise Unknown("the queue's owner is an older release; upgrade and restart it") from None
+        return self.queue._engine.describe_owner() or describe_process(self.queue, ())
 
 
 class DatabaseHost(StorageHost):
@@ -220,8 +210,6 @@ class DatabaseHost(StorageHost):
         return self._observed[0]
 
     def requests(self) -> Requests:
-        if self._observed[1] is None:
-            raise Unknown("the schema is too old to record the settings of processes")
         return self._observed[1]
 
     def disk(self) -> DiskUsage:
@@ -248,15 +236,26 @@ class DatabaseHost(StorageHost):
         return cast("PostgresEngine", self.queue._engine)
 
     @cached_property
-    def _observed(self) -> tuple[dict[str, Setting], Requests | None]:
+    def _observed(self) -> tuple[dict[str, Setting], Requests]:
         return self._engine.observe_settings()
+
+
+class OutdatedSchemaHost(Host):
+    """A queue on PostgreSQL that this release cannot read until it is migrated."""
+
+    def __init__(self, version: int, latest: int) -> None:
+        super().__init__(StorageError("the schema must be migrated first"))
+        self._status = version, latest, 0
+
+    def schema(self) -> tuple[int, int, int]:
+        return self._status
 
 
 def host_of(queue: Queue, has_tokens: Callable[[], bool], addresses: Sequence[str] | None = None) -> Host:
     """Return the host of a queue that this process has opened. It caches facts, so use it for one round of checks."""
     if (path := directory_of(queue)) is not None:
         return DirectoryHost(path, queue, has_tokens, addresses)
-    return (DatabaseHost if has_database(queue._engine) else StorageHost)(queue, has_tokens, addresses)
+    return (DatabaseHost if queue._engine.capabilities.has_database else StorageHost)(queue, has_tokens, addresses)
 
 
 def file_system_type(directory: str) -> str:

@@ -12,8 +12,8 @@ from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound
 from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.render.source import Source
 from telha_queue.schedules.listing import is_superseded, read_bounded_record, schedule_jobs
+from telha_queue.schedules.record import name_of
 from telha_queue.scope import Scope
-from telha_queue.worker.scheduling.schedule_record import name_of
 
 MAX_JOBS = 10_000
 """Of each state."""

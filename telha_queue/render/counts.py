@@ -33,6 +33,19 @@ def of_scopes(queue: Source, selection: Iterable[Scope], now_us: int) -> list[Sc
     return [ScopeCounts(scope, queue.counts(scope), _wait_us(queue, scope, None, now_us)) for scope in selection]
 
 
+def busiest_scopes(queue: Source, with_waits: int, now_us: int) -> list[ScopeCounts]:
+    """Return every scope, with the most unfinished jobs first. Only the first `with_waits` get their wait time."""
+    entries = [ScopeCounts(scope, queue.counts(scope), None) for scope in queue.scopes()]
+    entries.sort(key=lambda entry: -unfinished(entry.counts))
+    busiest = [entry._replace(wait_us=_wait_us(queue, entry.scope, None, now_us)) for entry in entries[:with_waits]]
+    return busiest + entries[with_waits:]
+
+
+def unfinished(counts: dict[JobState, int]) -> int:
+    """Return the number of pending and leased jobs."""
+    return counts[JobState.PENDING] + counts[JobState.LEASED]
+
+
 def of_kinds(queue: Source, scope: Scope, now_us: int) -> list[ScopeCounts]:
     """Return the counts of each kind in a scope."""
     return [of_kind(queue, scope, kind, counts, now_us) for kind, counts in queue.counts_by_kind(scope).items()]

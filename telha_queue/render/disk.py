@@ -5,18 +5,15 @@ from __future__ import annotations
 import os
 import shutil
 from contextlib import suppress
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from telha_queue._internal.last_snapshot import snapshot_age_secs
-from telha_queue._internal.named_tuples import attribute_only
-from telha_queue.engines.optional import has_database, owns_directory, shares_directory
 from telha_queue.errors import path_error
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
 
 
-@attribute_only(after="total_bytes")
 class DiskUsage(NamedTuple):
     """A queue's size and its file system's capacity. PostgreSQL does not report the latter."""
 
@@ -25,21 +22,21 @@ class DiskUsage(NamedTuple):
     """The space available to an unprivileged user, regardless of quotas."""
     total_bytes: int | None = None
     snapshot_age_secs: float | None = None
-    """The time since a directory's last snapshot, or infinity if none is recorded. Only an attribute."""
+    """The time since a directory's last snapshot, or infinity if none is recorded."""
 
 
 def disk_usage(queue: Queue) -> DiskUsage | None:
     """Measure a queue in a directory or on PostgreSQL. Returns None for one in memory or behind a server."""
     if (directory := directory_of(queue)) is not None:
         return directory_usage(directory)
-    return DiskUsage(queue._engine.size_bytes()) if has_database(queue._engine) else None
+    engine: Any = queue._engine
+    return DiskUsage(engine.size_bytes()) if engine.capabilities.has_database else None
 
 
 def directory_of(queue: Queue) -> str | None:
     """Return the current path of an exclusive or shared queue, or None for any other."""
-    if shares_directory(engine := queue._engine):
-        return str(engine.launcher.directory.current_path())
-    return os.fsdecode(engine.directory()) if owns_directory(engine) else None
+    directory = queue._engine.directory()
+    return None if directory is None else os.fsdecode(directory)
 
 
 def directory_usage(directory: str) -> DiskUsage:

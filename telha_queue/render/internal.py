@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeVar, cast
 from telha_queue.config import MAX_BATCH_JOBS, MAX_KINDS
 from telha_queue.data import MAX_SCAN, Data
 from telha_queue.engines.rules.limits import matches_kind
-from telha_queue.errors import InvalidScope, PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import InvalidScope, PermissionDenied
 from telha_queue.facade.arguments import kind_filter
 from telha_queue.job import Exact, JobRecord, JobState, KindArgument
 from telha_queue.render.counts import sum_of
@@ -43,7 +43,7 @@ def mark_internal(queue: Queue, scope: Scope) -> None:
 def internal_scopes(source: _HasData) -> list[Scope]:
     """Return the internal scopes. There are none for a token that lists its scopes, because it has selected them."""
     found = []
-    with suppress(PermissionDenied, UnsupportedByEngine):
+    with suppress(PermissionDenied):
         for key, _ in source.data(INTERNAL_SCOPES_FAMILY).scan(limit=MAX_SCAN):
             with suppress(InvalidScope):
                 found.append(Scope(key))

@@ -13,7 +13,6 @@ from telha_queue._internal.text import DURATION_EXAMPLES, parse_duration
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.job import JobState, Unique
 from telha_queue.render.text import microseconds
-from telha_queue.scope import UUID_TEXT
 from telha_queue.scope import scope_of as scope_of
 from telha_queue.search import JobFilter
 
@@ -51,14 +50,12 @@ def checked_json(value: Any) -> Any:
 
 def job_id_of(text: str) -> UUID:
     """Parse `UUID`, `{UUID}`, `urn:uuid:UUID` or `work_item:UUID`, in either case. Raises InvalidArgument."""
-    bare = text.strip().lower().removeprefix(WORK_ITEM_PREFIX).removeprefix("urn:uuid:")
-    if bare.startswith("{") and bare.endswith("}"):
-        bare = bare[1:-1]
-    if not UUID_TEXT.fullmatch(bare):
+    try:
+        return UUID(text.strip().lower().removeprefix(WORK_ITEM_PREFIX))
+    except ValueError:
         raise InvalidArgument(
             f"{short_repr(text)} is not a job id; expected a UUID such as 01936f2e-7c1a-7abc-8def-0123456789ab"
-        )
-    return UUID(bare)
+        ) from None
 
 
 def timestamp_of(text: str) -> int:
@@ -125,11 +122,20 @@ def unique_of(
     return Unique(key, until, on_conflict, max_wait_secs)
 
 
+def step_of(text: str) -> int | str:
+    """Parse the number or name of a workflow's step."""
+    return int(text) if re.fullmatch("[0-9]{1,10}", text) else text
+
+
 def job_filter(now_us: int, state: str | None, **fields: Any) -> JobFilter:
     """Build a filter from the name of a state and other fields of `JobFilter`. Raises InvalidArgument.
 
-    `since` and `until` may be text, as for `time_of`.
+    `since` and `until` may be text, as for `time_of`. So may `parent` and `step`.
     """
+    if isinstance(fields.get("parent"), str):
+        fields["parent"] = job_id_of(fields["parent"])
+    if isinstance(fields.get("step"), str):
+        fields["step"] = step_of(fields["step"])
     for name in ("since", "until"):
         if isinstance(fields.get(name), str):
             try:

@@ -60,9 +60,13 @@ def unmatched_warning(queue: Source, scope: Scope | None, kind: str | None) -> s
 
 
 def _suggestion(reason: str, name: str, known: list[str]) -> str:
-    """Suggest the known names that start with `name`, ignoring case and wildcards, or else similar spellings."""
+    similar = similar_names(name, known)
+    return f"; {reason}: did you mean {' or '.join(similar)}?" if similar else ""
+
+
+def similar_names(name: str, known: list[str]) -> list[str]:
+    """Return the known names that start with `name`, ignoring case and wildcards, or else similar spellings."""
     stem = name.strip().rstrip("*").casefold()
     similar = sorted((other for other in known if stem and other.casefold().startswith(stem)), key=len)
     closest = nsmallest(_MAX_COMPARED_NAMES, known, key=lambda other: len(set(name).symmetric_difference(other)))
-    similar = similar[:_MAX_SUGGESTIONS] or get_close_matches(name, closest, _MAX_SUGGESTIONS, cutoff=0.75)
-    return f"; {reason}: did you mean {' or '.join(similar)}?" if similar else ""
+    return similar[:_MAX_SUGGESTIONS] or get_close_matches(name, closest, _MAX_SUGGESTIONS, cutoff=0.75)

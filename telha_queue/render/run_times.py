@@ -13,7 +13,6 @@ from math import inf
 from typing import NamedTuple
 
 from telha_queue.config import MAX_BATCH_JOBS
-from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState, listed_at
 from telha_queue.render.control_jobs import INTERNAL_KINDS
 from telha_queue.render.source import Source
@@ -82,14 +81,11 @@ class _Run(NamedTuple):
 
 
 def run_times(queue: Source, scope: Scope | None, workers: Iterable[WorkerInfo]) -> RunTimes | None:
-    """Estimate the times of a scope, or of all scopes. Returns None if no job has run, or the server is too old.
+    """Estimate the times of a scope, or of all scopes. Returns None if no job has run.
 
     The period starts an hour before the latest run, or later if the sample does not reach that far back.
     """
-    try:
-        pages = {state: queue.search(JobFilter(scope, state), limit=limit) for state, limit in SAMPLED_JOBS.items()}
-    except UnsupportedByEngine:
-        return None
+    pages = {state: queue.search(JobFilter(scope, state), limit=limit) for state, limit in SAMPLED_JOBS.items()}
     now_us = queue.now_us()
     jobs = {job.job_id: job for page in pages.values() for job in page.jobs if job.kind not in INTERNAL_KINDS}
     if not (leases := [run for job in jobs.values() for run in _leases(job, now_us)]):
@@ -141,7 +137,7 @@ def _covered_since(newest: list[JobRecord]) -> int:
 def _batch_sizes(leases: list[_Run], workers: list[WorkerInfo]) -> tuple[dict[str, int], set[str]]:
     """Return the batch size of each kind that runs in batches, and the kinds for which that is in doubt.
 
-    Where no worker announces a size, because it has stopped or is of an earlier release, the only evidence is a write
+    Where no worker announces a size, because it has stopped, the only evidence is a write
     that completed more jobs than their worker has slots.
     """
     slots = {worker.worker_id: worker.concurrency for worker in workers}

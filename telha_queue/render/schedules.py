@@ -64,8 +64,6 @@ def schedules(queue: Source, scope: Scope | None = None) -> list[ScheduleStatus]
     jobs. A last run that the look-ups miss is found if it is among the newest 1,000 jobs of its state. The cost thus
     does not grow with the number of jobs.
 
-    Raises UnsupportedByEngine if the server or the queue's owner is an older release.
-
     Workers announce each task's previous and upcoming ticks, and the last that they ran. Runs are read from their jobs,
     so they survive restarts until those are purged.
     """
@@ -173,7 +171,7 @@ def last_note(last: LastRun | None, now_us: int) -> str:
 
 
 def cancellation_warning(action: str, report: BulkReport) -> str | None:
-    """Return a warning if a bulk action cancels the jobs of stored schedules."""
+    """Return a warning if an action on jobs that were selected by id cancels stored schedules."""
     count = sum(jobs for (_, kind), jobs in report.groups.items() if kind == SCHEDULE_KIND)
     if action != "cancel" or not count:
         return None

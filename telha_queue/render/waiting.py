@@ -7,7 +7,8 @@ from collections.abc import Iterable
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from telha_queue.errors import JobNotFound, UnsupportedByEngine
+from telha_queue.engines.lease_status import LEASE_ENDS
+from telha_queue.errors import JobNotFound
 from telha_queue.job import JobRecord, JobState
 from telha_queue.limits import WaitReason
 from telha_queue.render import pauses, scopes, workers
@@ -37,8 +38,7 @@ class Wait(NamedTuple):
 def waits_of(queue: Source, job: JobRecord, workflow_wait: str = "") -> list[Wait]:
     """Return every reason why a job has not started: at least one if it is pending, and otherwise none.
 
-    `workflow_wait` is what a suspended workflow waits for, which explains its delay. The list is also empty if the
-    server is too old to report reasons.
+    `workflow_wait` is what a suspended workflow waits for, which explains its delay.
     """
     return _waits(queue, job, reasons_of(queue, job), workflow_wait)
 
@@ -61,7 +61,29 @@ def _waits(queue: Source, job: JobRecord, reasons: list[WaitReason] | None, work
             waits.append(wait)
     if all(wait.reason != "expired" for wait in waits):
         waits += _missing_worker(queue, job)
-    return waits or [Wait("ready", "for its turn: it is ready, and starts after the jobs ahead of it")]
+    return waits or [Wait("ready", _turn(queue, job))]
+
+
+def _turn(queue: Source, job: JobRecord) -> str:
+    """Say what a job that could be leased now waits for."""
+    serving = [worker for worker in queue.workers(job.scope) if worker.serves(job.kind)]
+    if not serving or not all(workers.is_full(worker, job.kind) for worker in serving):
+        return "for its turn: it is ready, and starts after the jobs ahead of it"
+    text = f"for a free slot, because every worker for kind {job.kind} is full"
+    if (holder := _cancelled_holder(job)) in {worker.worker_id for worker in serving}:
+        text += f"; the cancelled run of this job keeps its slot until it returns, so restart {holder} if it hangs"
+    return text
+
+
+def _cancelled_holder(job: JobRecord) -> str | None:
+    """Return the worker of the job's last lease, if a cancellation ended that lease."""
+    end = None
+    for event in reversed(job.events):
+        if event.transition == "leased":
+            return event.detail if end == "cancelled" else None
+        if event.transition in LEASE_ENDS:
+            end = event.transition
+    return None
 
 
 def _missing_worker(queue: Source, job: JobRecord) -> list[Wait]:
@@ -108,10 +130,10 @@ def count_dead_dependencies(queue: Source, jobs: Iterable[JobRecord]) -> dict[UU
 
 
 def reasons_of(queue: Source, job: JobRecord) -> list[WaitReason] | None:
-    """Return a job's wait reasons, or None if it is not pending or the server is too old to report them."""
+    """Return a job's wait reasons, or None if it is not pending."""
     try:
         return queue.why_waiting(job) if job.state == JobState.PENDING else None
-    except (JobNotFound, UnsupportedByEngine):
+    except JobNotFound:
         return None
 
 

@@ -9,14 +9,13 @@ from typing import Any, NamedTuple
 
 from telha_queue.config import MAX_FILTER_KINDS, MAX_KINDS
 from telha_queue.engines.rules.limits import matches_kind
-from telha_queue.errors import UnsupportedByEngine
 from telha_queue.facade.arguments import kind_filter
 from telha_queue.facade.full_limits import limit_labels
 from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.limits import Limit
 from telha_queue.render import kinds, scopes
 from telha_queue.render.source import Source
-from telha_queue.reports import DRAINING_KIND, WORKER_HEARTBEAT_SECS, WorkerInfo
+from telha_queue.reports import DRAINING_KIND, WORKER_EXPIRY_SECS, WORKER_HEARTBEAT_SECS, WorkerInfo
 from telha_queue.scope import SCOPE_BYTES, Scope
 
 UNSERVED_AFTER_SECS = 2 * WORKER_HEARTBEAT_SECS
@@ -63,6 +62,8 @@ class LeaseHolder(NamedTuple):
     """Start of the oldest lease."""
     ends_us: int
     """Earliest lease deadline."""
+    renewed_us: int
+    """When it last took or extended one of these leases."""
 
 
 class WorkerRow(NamedTuple):
@@ -71,6 +72,10 @@ class WorkerRow(NamedTuple):
     worker_id: str
     info: WorkerInfo | None
     leases: LeaseHolder | None
+
+    def is_silent(self, now_us: int) -> bool:
+        """Whether it is unlisted, and has not touched a lease for as long as a listed worker may be silent."""
+        return self.info is None and self.leases is not None and not _is_recent(self.leases.renewed_us, now_us)
 
 
 def rows_of(announced: Iterable[WorkerInfo], holders: Iterable[LeaseHolder]) -> list[WorkerRow]:
@@ -96,6 +101,7 @@ def holders_of(leased: Iterable[JobRecord]) -> list[LeaseHolder]:
             Counter(job.kind for job in jobs),
             min(map(leased_at, jobs)),
             min(job.lease_deadline or 0 for job in jobs),
+            max(map(_renewed_at, jobs)),
         )
         for worker_id, jobs in by_worker.items()
     ]
@@ -107,21 +113,30 @@ def leased_at(job: JobRecord) -> int:
     return next((event.at for event in reversed(job.events) if event.transition == "leased"), job.created_at)
 
 
+def _renewed_at(job: JobRecord) -> int:
+    return (job.lease_deadline or 0) - (job.lease_ttl_us or 0)
+
+
+def _is_recent(at_us: int, now_us: int) -> bool:
+    return now_us - at_us < WORKER_EXPIRY_SECS * 1_000_000
+
+
 def unserved_kinds(queue: Source, scope: Scope | None = None) -> list[UnservedKind]:
     """Return the kinds in a scope, or in all scopes, that have waiting jobs and no worker, longest wait first.
 
     `queue` is a `Queue` or a server `Session`. A kind is unserved if no listed worker leases it in its scope, and a
     job has been due for `UNSERVED_AFTER_SECS` (ten seconds), even if a limit holds it back. Paused, delayed and blocked
-    jobs are not due. An unexpired lease or a completion in that period shows that the kind has an unlisted worker.
-    A draining worker, which has stopped leasing, serves no kind, and its leases do not count.
+    jobs are not due. A completion in that period shows that the kind has an unlisted worker, and so does a lease
+    that was taken or extended in the last 30 seconds. A draining worker, which has stopped leasing, serves no kind, and
+    its leases do not count.
 
     The call uses `counts_by_kind` and `oldest_ready`, which are cheap to poll at any queue size. It lists the first
     pending jobs instead for a limited kind with no worker and no ready job, and for all but the largest 10 to 200
-    kinds with no worker. Raises UnsupportedByEngine if the server or the queue's owner is an older release.
+    kinds with no worker.
 
-    Only the latest 200 completions are read, and a killed worker's kind is reported only once its leases end. False
-    alarms occur while an unlisted worker is busy with other kinds or held back by a limit, and after a directory's
-    owner restarts, because it keeps the list of workers in memory.
+    Only the latest 200 completions are read. False alarms occur while an unlisted worker is busy with a long job or
+    with other kinds, or is held back by a limit. They also occur after a directory's owner restarts, because it keeps
+    the list of workers in memory.
     """
     return unserved_among(queue, scope, queue.counts_by_kind(scope))
 
@@ -140,10 +155,7 @@ def unserved_among(queue: Source, scope: Scope | None, by_kind: _ByKind) -> list
 
 def lacks_worker(queue: Source, scope: Scope, kind: str) -> bool:
     """Return whether no worker is listed for a kind in a scope, and none shows itself as in `unserved_kinds`."""
-    try:
-        if _is_served(kind, workers := queue.workers(scope)):
-            return False
-    except UnsupportedByEngine:  # an older release lists no workers
+    if _is_served(kind, workers := queue.workers(scope)):
         return False
     now_us = queue.now_us()
     since_us = max(now_us - UNSERVED_AFTER_SECS * 1_000_000, 0)
@@ -153,9 +165,12 @@ def lacks_worker(queue: Source, scope: Scope, kind: str) -> bool:
 
 
 def _has_active_holder(leased: Iterable[JobRecord], workers: Iterable[WorkerInfo], now_us: int) -> bool:
-    """Return whether an unexpired lease belongs to a worker that may lease again."""
+    """Return whether an unexpired lease belongs to a worker that may lease again. A killed one keeps its leases."""
     draining = {worker.worker_id for worker in workers if worker.kinds == (DRAINING_KIND,)}
-    return any((job.lease_deadline or 0) > now_us and job.worker_id not in draining for job in leased)
+    return any(
+        (job.lease_deadline or 0) > now_us and _is_recent(_renewed_at(job), now_us) and job.worker_id not in draining
+        for job in leased
+    )
 
 
 def _without_listed_worker(
@@ -299,6 +314,11 @@ def kinds_label(worker: WorkerInfo) -> str:
     if len(patterns) > MAX_KINDS:
         return f"{kinds.label(patterns[:_LABELLED_KINDS])} and {len(patterns) - _LABELLED_KINDS} more"
     return kinds.label(patterns)
+
+
+def is_full(worker: WorkerInfo, kind: str) -> bool:
+    """Return whether a worker has reported that it has no slot for a job of this kind."""
+    return (worker.running or 0) >= worker.concurrency or any(label == f"for {kind}" for label, _ in worker.full_limits)
 
 
 def load_label(worker: WorkerInfo) -> str:

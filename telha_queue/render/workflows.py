@@ -6,7 +6,7 @@ from collections import Counter
 from typing import Any, NamedTuple
 
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import PermissionDenied
 from telha_queue.facade.unfinished import suspension_of
 from telha_queue.job import JobRecord, JobState
 from telha_queue.model.workflow_rows import RowKeys
@@ -144,6 +144,21 @@ class Children(NamedTuple):
         return Counter(child.state for child in self.rows)
 
 
+class ChildCounts(NamedTuple):
+    """The progress of a workflow's children."""
+
+    by_state: dict[JobState, int]
+    """As in `Queue.counts`. A child that is not yet enqueued is pending."""
+    total: int
+    counted_at: int
+    """The time of the oldest count that is included, in microseconds since the Unix epoch."""
+
+    def as_json(self) -> dict[str, int]:
+        """Return a JSON object with a key for each state."""
+        by_name = {str(state): count for state, count in self.by_state.items()}
+        return {**by_name, "total": self.total, "counted_at": self.counted_at}
+
+
 class WorkflowStatus(NamedTuple):
     """What a workflow is doing, and one page of its steps."""
 
@@ -159,7 +174,7 @@ class WorkflowStatus(NamedTuple):
     open_step: StepStatus | None
     """The step that has not ended, even if it is on another page."""
     children: Children | None
-    """The first children of `open_step`, if that is a gather."""
+    """If `open_step` is a gather, its first children, and up to 100 later ones that are dead."""
     signals: list[Signal]
     has_more_signals: bool
     has_restarted: bool = False
@@ -168,6 +183,8 @@ class WorkflowStatus(NamedTuple):
     running: tuple[RunningStep, ...] = ()
     """The ten oldest, whichever page `steps` is."""
     running_count: int = 0
+    counts: ChildCounts | None = None
+    """Of all the children of `open_step`, if that is a gather."""
 
     @property
     def usage(self) -> agents.Usage | None:
@@ -181,7 +198,7 @@ def has_rows(queue: Any, job: JobRecord) -> bool:
     try:
         first_rows = queue.data(STEPS_FAMILY).scan(keys.prefix, limit=1)
         return any(key <= keys.running_steps for key, _ in first_rows)  # output sorts later
-    except (PermissionDenied, UnsupportedByEngine):  # an older server denies a tenant all application data
+    except PermissionDenied:
         return False
 
 
@@ -199,7 +216,7 @@ def listed_wait(queue: Any, job: JobRecord, now_us: int) -> str:
         return ""
     try:
         wait = suspension_of(job, queue.data(STEPS_FAMILY))
-    except (PermissionDenied, UnsupportedByEngine):
+    except PermissionDenied:
         return ""
     if wait is None:
         return ""
@@ -253,9 +270,9 @@ def usage_summary(status: WorkflowStatus) -> str:
 
 def children_summary(children: Children) -> str:
     """Count children by state, and name their positions unless they are all of the gather's."""
-    labels = Counter(child.label for child in children.rows)
+    labels = Counter(child.label for child in children.rows if child.position in children.positions)
     counts = ", ".join(f"{count} {label}" for label, count in labels.items()) or "none enqueued"
-    if len(children.rows) in (0, children.step.children):
+    if len(children.positions) in (0, children.step.children):
         return counts
     return f"{counts} at positions {children.positions[0]} to {children.positions[-1]} of {children.step.children:,}"
 

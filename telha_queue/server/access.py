@@ -88,4 +88,4 @@ class Principal(NamedTuple):
 
 
 OWNER = Principal("owner", None, frozenset(Permission))
-"""A caller that can open the socket in the queue directory. Unrestricted, since it could read the files anyway."""
+"""A caller that can open the server's Unix socket or read its terminal. Unrestricted, since it could read the files."""

@@ -12,8 +12,8 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 
 CACHE_US = 10_000_000
-_OVERVIEW_CHECKS = [name for name in CHECKS if name not in ("workers", "schedules")]
-"""The dashboard shows the other two itself, with links."""
+_OVERVIEW_CHECKS = [name for name in CHECKS if name not in ("workers", "dead_jobs", "schedules")]
+"""The dashboard shows the others' subjects itself, with links."""
 
 Scopes = frozenset[Scope] | None
 
@@ -25,7 +25,7 @@ class Doctor:
         self._queue = queue
         self._has_tokens = has_tokens
         self.addresses: Callable[[], Sequence[str]] = lambda: ()
-        """Returns the server's listen addresses."""
+        """Returns the addresses that need no token while the queue has none."""
         self._lock = threading.Lock()
         self._cache: dict[Scopes, tuple[int, list[Result]]] = {}
 

@@ -15,8 +15,8 @@ from typing import NamedTuple
 from uuid import UUID
 
 from telha_queue.bulk import BulkReport, action_of, count_all
-from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import InvalidArgument, JobNotFound, short_repr
+from telha_queue.gathers import GatherReader
 from telha_queue.search import JobFilter, Selection
 from telha_queue.server.session import Session
 
@@ -99,7 +99,7 @@ class Batch(NamedTuple):
         jobs = []
         for job_id in job_ids:
             with suppress(JobNotFound):
-                if applies_to(job := session.find(job_id)) and unchanged.matches(job, session.data(STEPS_FAMILY)):
+                if applies_to(job := session.find(job_id)) and unchanged.matches(job, GatherReader.of_queue(session)):
                     jobs.append(job)
         done = 0 if dry_run or not jobs else len(session.operate_many(action, jobs, actor=actor, reason=reason))
         groups = Counter((job.scope, job.kind) for job in jobs)

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from typing import Any
 
 from telha_queue._internal.times import to_secs
+from telha_queue.config import ADMITTED_HEADER
 from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, UniqueConflict
 from telha_queue.facade import arguments as check
 from telha_queue.job import JobSpec, Unique
@@ -27,6 +28,10 @@ class NewJobs:
     def __init__(self, principal: Principal, jobs: Iterable[JobSpec], now_us: Callable[[], int]) -> None:
         self._principal = principal
         self.requested = [*jobs]
+        if not principal.has_permission(Permission.LEASE) and any(map(_is_admitted, self.requested)):
+            raise PermissionDenied(
+                f"only a worker may set the header {ADMITTED_HEADER}, which bypasses `waiting` limits; remove it"
+            )
         self._may_change = principal.has_permission(Permission.WRITE) or principal.has_permission(Permission.LEASE)
         is_restricted = not self._may_change and any(_action(job) in _CHANGING_ACTIONS for job in self.requested)
         self.specs = _without_changes(self.requested, now_us()) if is_restricted else self.requested
@@ -54,6 +59,10 @@ class NewJobs:
             f'{conflict}; to replace or coalesce it, the token "{self._principal.name}" needs the permission '
             f"{Permission.WRITE} or {Permission.LEASE}"
         )
+
+
+def _is_admitted(job: JobSpec) -> bool:
+    return isinstance(job, JobSpec) and isinstance(job.headers, Mapping) and ADMITTED_HEADER in job.headers
 
 
 def _action(job: JobSpec) -> str | None:

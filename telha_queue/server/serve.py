@@ -20,11 +20,11 @@ from telha_queue._internal.green import green_library, reject_green_threads
 from telha_queue._internal.platform import has_rocksdb
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import is_dead_socket
-from telha_queue.engines.optional import has_database, owns_directory
 from telha_queue.errors import ConfigError, InvalidPath
 from telha_queue.facade.hint_board import HintBoard
 from telha_queue.facade.hints import hints_of
 from telha_queue.queue import Queue
+from telha_queue.render.disk import directory_of
 from telha_queue.server.address import Address, Exposure
 from telha_queue.server.session import SessionFactory
 from telha_queue.server.settings import ServerSettings, message_limit_bytes
@@ -50,6 +50,10 @@ class Listener(Protocol):
     @property
     def address(self) -> str:
         """The listen address. After `open`, it includes the port actually bound."""
+
+    @property
+    def exposure(self) -> Exposure:
+        """Who can connect."""
 
     def open(self) -> None:
         """Start serving in background threads. Raises ConfigError if the address cannot be bound."""
@@ -82,8 +86,10 @@ class Server:
         self._stop_requests: SimpleQueue[None] = SimpleQueue()  # reentrant, so safe to use from a signal handler
         self._exit_stack = ExitStack()
         self._deletion: InvalidPath | None = None
-        self.listeners = _create_listeners(queue, None if directory is None else os.fspath(directory), self._settings)
-        self.doors = self.listeners  # the name in release 0.1.0
+        path = None if directory is None else os.fspath(directory)
+        self._sessions = _create_sessions(queue, path, self._settings)
+        self._sessions.doctor.addresses = self._anonymous_addresses
+        self.listeners = _create_listeners(self._sessions, path or os.curdir, self._settings)
         """The listeners: one per gRPC address, followed by the HTTP listener."""
 
     def wait(self) -> None:
@@ -115,7 +121,7 @@ class Server:
                     directory,
                     role="server",
                     max_connections=self._settings.max_connections,
-                    addresses=lambda: [listener.address for listener in self.listeners],
+                    addresses=self._anonymous_addresses,
                     hints=cast(HintBoard, hints_of(self._queue).channel),
                 )
                 service.open()
@@ -141,6 +147,24 @@ class Server:
 
     def __exit__(self, *error: object) -> None:
         self._exit_stack.close()
+
+    def _anonymous_addresses(self) -> list[str]:
+        """Return the loopback addresses that are open to every local user while the queue has no tokens."""
+        loopback = [listener.address for listener in self.listeners if listener.exposure is Exposure.MACHINE]
+        return loopback if self._settings.anonymous else []
+
+    def _requires_token(self) -> bool:
+        """Return whether any of the addresses now requires a token."""
+        exposures = {listener.exposure for listener in self.listeners} - {Exposure.OWNER}
+        return not all(map(self._sessions.admits_anonymous, exposures))
+
+    def _sign_in_link(self, secret: str) -> str | None:
+        """Accept `secret` as the owner's token, and return a link that uses it. None unless HTTP is on loopback."""
+        http = self.listeners[-1]
+        if self._settings.http is None or http.exposure is not Exposure.MACHINE:
+            return None
+        self._sessions.link_secret = secret
+        return f"{http.address}/login?token={secret}"
 
     def _watch(self, directory: DirectoryHandle, closing: threading.Event, serving: ExitStack) -> None:
         while not closing.wait(_DIRECTORY_POLL_SECS):
@@ -170,7 +194,7 @@ def import_listeners(settings: ServerSettings) -> None:
 
 def _owned_directory(queue: Queue) -> str | None:
     """Return the directory of a queue that is open exclusively in this process, or None."""
-    return os.fsdecode(queue._engine.directory()) if owns_directory(queue._engine) else None
+    return directory_of(queue) if queue._engine.capabilities.single_owner else None
 
 
 def _directory_to_share(queue: Queue) -> str | None:
@@ -205,20 +229,22 @@ def _with_effective_limits(settings: ServerSettings, queue: Queue) -> ServerSett
     )
 
 
-def _create_listeners(queue: Queue, directory: str | None, settings: ServerSettings) -> Sequence[Listener]:
-    """Create the configured listeners. Their optional dependencies are imported only if needed."""
-    if directory is None or has_database(queue._engine):
-        tokens, snapshots, directory = Tokens(queue), None, directory or os.curdir
+def _create_sessions(queue: Queue, directory: str | None, settings: ServerSettings) -> SessionFactory:
+    if directory is None or queue._engine.capabilities.has_database:
+        tokens, snapshots = Tokens(queue), None
     else:
         tokens, snapshots = Tokens(directory), Snapshots(directory, settings.snapshots_dir)
-    sessions = SessionFactory(queue, tokens, snapshots)
     if notice := tokens.restore_notice():
         _log.warning("%s", notice)
-    elif settings.hosts and not tokens.is_enabled and not settings.behind_proxy:
+    elif settings.anonymous and settings.hosts and not tokens.is_enabled and not settings.behind_proxy:
         _log.warning("there are no tokens, so anyone who can reach %s has full access", settings.hosts[0])
-    grpc_addresses = _grpc_addresses(settings)
+    return SessionFactory(queue, tokens, snapshots, anonymous=settings.anonymous)
+
+
+def _create_listeners(sessions: SessionFactory, directory: str, settings: ServerSettings) -> Sequence[Listener]:
+    """Create the configured listeners. Their optional dependencies are imported only if needed."""
+    tokens, grpc_addresses = sessions.tokens, _grpc_addresses(settings)
     listeners: list[Listener] = []
-    sessions.doctor.addresses = lambda: [listener.address for listener in listeners]
     try:
         if grpc_addresses:
             reject_green_threads("the gRPC server", "run telha serve as a separate process")

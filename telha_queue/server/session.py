@@ -7,6 +7,7 @@ what a caller without the read permission sees of a reply.
 from __future__ import annotations
 
 import builtins
+import hmac
 import time
 from bisect import bisect_left
 from collections.abc import Callable, Iterable, Iterator
@@ -14,7 +15,7 @@ from contextlib import contextmanager, suppress
 from functools import lru_cache, partial, wraps
 from itertools import islice
 from operator import attrgetter
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 from uuid import UUID
 
 from telha_queue import Outcomes
@@ -23,7 +24,6 @@ from telha_queue.bulk import BulkReport
 from telha_queue.config import MAX_FILTER_KINDS, QueueConfig
 from telha_queue.data import MAX_KEY_BYTES, STEPS_FAMILY, Data, Rows
 from telha_queue.doctor.results import Result
-from telha_queue.engines.optional import has_database
 from telha_queue.errors import (
     InvalidScope,
     JobError,
@@ -34,7 +34,6 @@ from telha_queue.errors import (
     UnsupportedByEngine,
 )
 from telha_queue.facade.arguments import blob, integer, worker, worker_schedules
-from telha_queue.facade.held_leases import held_leases
 from telha_queue.facade.hints import HintedPauses
 from telha_queue.facade.limit_arguments import limit_name, page_key, throttle_us
 from telha_queue.facade.operations import OPERATIONS, Check, Operations
@@ -221,7 +220,7 @@ class Session(Operations):
     def was_recently_full(self) -> bool:
         """Whether PostgreSQL has rejected a write of this process for lack of space in the last five minutes."""
         engine = self._target._engine
-        return has_database(engine) and time.monotonic() - engine.database.full_at < _RECENTLY_FULL_SECS
+        return engine.capabilities.has_database and time.monotonic() - engine.database.full_at < _RECENTLY_FULL_SECS
 
     # Operations declared with Check.CUSTOM. The permission has been verified; these methods restrict the scope.
     # Some deliberately take other arguments than `Queue` does, hence the ignored override errors.
@@ -229,7 +228,7 @@ class Session(Operations):
     def enqueue(self, scope: Scope, kind: str, payload: bytes = b"", **options: Any) -> JobRecord:
         """Enqueue a job, with the restrictions of `NewJobs`."""
         self.principal.require_scope(scope)
-        if options.get("unique") is None and options.get("idempotency_key") is None:  # it can reach no other job
+        if all(options.get(name) is None for name in ("unique", "idempotency_key", "headers")):  # none applies
             return self._target.enqueue(scope, kind, payload, **options)
         jobs = NewJobs(self.principal, [JobSpec(kind, payload, **options)], self._target.now_us)
         try:
@@ -455,7 +454,7 @@ class Session(Operations):
     def snapshot(self, name: str) -> SnapshotReport:  # type: ignore[override]
         """Create a named snapshot in the server's snapshot directory."""
         self.principal.require_scope(None)
-        if has_database(self._target._engine):
+        if self._target._engine.capabilities.has_database:
             return self._target.snapshot(name)  # raises the engine's advice, without creating a directory
         if self._snapshots is None:
             raise UnsupportedByEngine("this server has no snapshot directory")
@@ -471,7 +470,7 @@ class Session(Operations):
     def held_leases(self, scope: Scope | None, holder: str) -> builtins.list[LeaseToken]:
         """Return the leases whose worker id ends with `holder`. None requires all scopes."""
         self.principal.check(Permission.READ, scope)
-        return held_leases(self._target._engine, None if scope is None else scope.key, worker(holder))
+        return self._target._engine.held_leases(None if scope is None else scope.key, worker(holder))
 
     @contextmanager
     def transaction(self) -> Iterator[SessionTransaction]:
@@ -498,7 +497,8 @@ class Session(Operations):
     def xmin_age(self) -> int | None:
         """Return the age in transactions of PostgreSQL's oldest snapshot, or None. Requires all scopes."""
         self.principal.check(Permission.READ, None)
-        return self._target._engine.xmin_age() if has_database(self._target._engine) else None
+        engine = self._target._engine
+        return cast(Any, engine).xmin_age() if engine.capabilities.has_database else None
 
     def disk_usage(self) -> DiskUsage | None:
         """Return the queue's size and free space, or None if it is in memory. Requires all scopes."""
@@ -645,6 +645,14 @@ class SessionTransaction:
     retry = _buffered("retry")
     cancel = _buffered("cancel")
 
+    def record_outcome(self, scope: Scope, job_id: UUID, **outcome: Any) -> None:
+        """Finish a job without running it. That forges a job's history, so it takes the right to enqueue one too."""
+        self.principal.require(Permission.WRITE)
+        self.principal.require(Permission.ENQUEUE)
+        self.principal.require_scope(scope)
+        self._target.record_outcome(scope, job_id, **outcome)
+        self._steps.append(Permission.WRITE)
+
     def enqueue(self, scope: Scope, kind: str, payload: bytes = b"", **options: Any) -> None:
         """Enqueue a job, with the restrictions of `NewJobs`."""
         self.enqueue_many(scope, [JobSpec(kind, payload, **options)])
@@ -688,9 +696,12 @@ class SessionTransaction:
 class SessionFactory:
     """Authenticates callers and opens their sessions."""
 
-    def __init__(self, queue: Queue, tokens: Tokens, snapshots: Snapshots | None) -> None:
+    def __init__(self, queue: Queue, tokens: Tokens, snapshots: Snapshots | None, *, anonymous: bool = False) -> None:
         self._queue = queue
         self.tokens = tokens
+        self._anonymous = anonymous
+        self.link_secret: str | None = None
+        """The secret of the sign-in link, if there is one. On loopback, it serves as the owner's token."""
         self._snapshots = snapshots
         self._wakeups = WakeupQueue(queue)
         self._counts = KindCountsCache()
@@ -711,14 +722,24 @@ class SessionFactory:
         """Interrupt every wait for jobs."""
         self._wakeups.close()
 
+    def admits_anonymous(self, exposure: Exposure) -> bool:
+        """Return whether the setting `anonymous` waives the token. It applies to loopback, until a token exists."""
+        return self._anonymous and exposure is Exposure.MACHINE and not self.tokens.is_enabled
+
+    def is_link_secret(self, text: str, exposure: Exposure) -> bool:
+        """Return whether `text` is the secret of the sign-in link, and valid on an address with this exposure."""
+        if self.link_secret is None or exposure is not Exposure.MACHINE:
+            return False
+        return hmac.compare_digest(text.encode(errors="replace"), self.link_secret.encode())
+
     def open(self, token: str | None, exposure: Exposure) -> Session:
         """Open a session for a caller on an address with the given exposure. Raises Unauthenticated.
 
-        A caller without a token counts as the owner on a Unix socket, and on loopback until the first token is created.
+        Every TCP address requires a token. A caller on a Unix socket needs none, because only the owner can connect.
         """
         if token is not None:
-            principal = self.tokens.principal(token)
-        elif exposure is Exposure.OWNER or (exposure is Exposure.MACHINE and not self.tokens.is_enabled):
+            principal = OWNER if self.is_link_secret(token, exposure) else self.tokens.principal(token)
+        elif exposure is Exposure.OWNER or self.admits_anonymous(exposure):
             principal = OWNER
         else:
             raise Unauthenticated(

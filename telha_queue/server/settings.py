@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, fields
+import os
+from dataclasses import dataclass, field, fields
 
 from telha_queue.errors import ConfigError, short_repr
 
@@ -13,6 +14,14 @@ DEFAULT_MESSAGE_BYTES = 4 * 1024 * 1024
 MAX_MESSAGE_BYTES = 128 * 1024 * 1024
 MAX_METRICS_SCOPES = 200
 _OTHER_FIELDS_BYTES = 1024 * 1024
+_ANONYMOUS_VARIABLE = "TELHA_ANONYMOUS"
+
+
+def _anonymous_by_default() -> bool:
+    value = os.environ.get(_ANONYMOUS_VARIABLE, "")
+    if value not in ("", "0", "1"):
+        raise ConfigError(f"{_ANONYMOUS_VARIABLE} must be 1 or 0, not {short_repr(value)}")
+    return value == "1"
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -29,6 +38,11 @@ class ServerSettings:
 
     PATH is a file name, not a URI. It may exceed the system's limit of 107 bytes (103 on macOS) if its last component
     has at most 85 (81). Clients in other languages need a shorter route to such a socket, such as a symbolic link.
+    """
+    anonymous: bool = field(default_factory=_anonymous_by_default)
+    """Give every user of this machine full access through loopback addresses, until the queue's first token is created.
+
+    Otherwise every TCP address requires a token. The default is False, unless TELHA_ANONYMOUS is 1.
     """
     tls_cert: str | None = None
     """Path of the PEM certificate chain, read at startup. If set, every TCP address requires TLS 1.2 or newer."""
@@ -88,13 +102,13 @@ class ServerSettings:
     """
 
     def __post_init__(self) -> None:
-        for field in fields(self):
-            value = getattr(self, field.name)
-            if isinstance(field.default, bool):
+        for setting in fields(self):
+            value = getattr(self, setting.name)
+            if setting.type == "bool":
                 if not isinstance(value, bool):
-                    raise ConfigError(f"{field.name} must be True or False, not {short_repr(value)}")
-            elif isinstance(field.default, (int, float)) and not (isinstance(value, (int, float)) and value > 0):
-                raise ConfigError(f"{field.name} must be a number greater than 0, not {short_repr(value)}")
+                    raise ConfigError(f"{setting.name} must be True or False, not {short_repr(value)}")
+            elif isinstance(setting.default, (int, float)) and not (isinstance(value, (int, float)) and value > 0):
+                raise ConfigError(f"{setting.name} must be a number greater than 0, not {short_repr(value)}")
         if self.max_message_bytes > MAX_MESSAGE_BYTES:
             raise ConfigError(f"max_message_bytes must be at most {MAX_MESSAGE_BYTES}, not {self.max_message_bytes}")
         scopes = self.metrics_scopes

@@ -72,7 +72,7 @@ class ThroughputCounter:
     def watch(self, queue: Queue) -> None:
         """Start counting on `queue`, replacing any counter attached earlier."""
         engine: Any = queue._engine
-        if hasattr(engine, "throughput"):
+        if engine.capabilities.has_database:  # it counts for all processes
             self._counting_engine = engine
         elif isinstance(engine, _CountingEngine):
             engine._throughput = self  # keep the proxy alive: other threads read `queue._engine` without a lock

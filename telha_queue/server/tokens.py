@@ -23,7 +23,6 @@ from telha_queue._internal.platform import fsync, require_rocksdb
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.token_document import DAMAGE_ERRORS, TokenDocument
 from telha_queue._internal.token_document import FILE_NAME as FILE_NAME
-from telha_queue.engines.optional import has_database
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -128,8 +127,8 @@ class Tokens:
             return None
         remedy = "" if self.storage.is_networked else f", or delete {self.storage.location} to allow anonymous access"
         return (
-            "the snapshot has no tokens, but the original queue may have required them, so the server's TCP addresses "
-            f"reject every caller; run telha token create{remedy}"
+            "the snapshot has no tokens, but the original queue may have required them, so --anonymous has no effect; "
+            f"run telha token create{remedy}"
         )
 
     def create(
@@ -315,7 +314,7 @@ def storage_of(location: str | os.PathLike[str] | Queue) -> TokenStorage:
     """Return the token storage of a queue directory, or of a queue on PostgreSQL."""
     if isinstance(location, (str, bytes, os.PathLike)):
         return _TokenFile(location)
-    if not has_database(location._engine):
+    if not location._engine.capabilities.has_database:
         raise ConfigError("this queue is not on PostgreSQL, so its tokens are in a file: pass the queue directory")
     from telha_queue.postgres import TokenTable
 

@@ -92,6 +92,7 @@ def firing(minute, alerts):
     return {"expr": expression, "eval_time": f"{minute}m", "exp_samples": samples}
 
 
+@pytest.mark.quick
 def test_each_alert_fires_once_for_two_servers_and_is_otherwise_quiet(tmp_path):
     tests = [
         {"name": name, "input_series": input_series(series), "promql_expr_test": [firing(*at) for at in times.items()]}
@@ -108,7 +109,6 @@ def test_each_alert_fires_once_for_two_servers_and_is_otherwise_quiet(tmp_path):
     assert fired == {rule["alert"] for rule in RULES}
 
 
-@pytest.mark.matrix
 def test_a_real_scrape_is_valid_and_has_every_metric_and_label_of_the_rules(tmpfs_path, tmp_path):
     directory, acme = tmpfs_path / "queue", Scope.named('a"c\\me')
     with Queue.open(directory, FAST_CONFIG) as queue:
@@ -139,6 +139,7 @@ def test_a_real_scrape_is_valid_and_has_every_metric_and_label_of_the_rules(tmpf
     promtool("check", "config", tmp_path / "prometheus.yml")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule["alert"])
 def test_remedy_has_commands_that_exist(rule):
     commands = re.findall(r"`telha (.*?)`", rule["annotations"]["remedy"])

@@ -17,11 +17,11 @@ INSTALL = {
     for row in table(page("docs/guides/deployment.md"), "shell")
 }
 COMPLETE = {
-    "bash": 'source ~/.bashrc; COMP_WORDS=(telha jobs ca); COMP_CWORD=2; _telha_completion telha; echo "$COMPREPLY"',
+    "bash": 'source ~/.bashrc; COMP_WORDS=(telha jobs can); COMP_CWORD=2; _telha_completion telha; echo "$COMPREPLY"',
     # _describe works only inside the line editor.
     "zsh": "autoload compinit; compinit -u; source ~/.zshrc; _describe() { print -l ${(P)3} }; "
-    "words=(telha jobs ca); CURRENT=3; $_comps[telha]",
-    "fish": "complete --do-complete 'telha jobs ca'",
+    "words=(telha jobs can); CURRENT=3; $_comps[telha]",
+    "fish": "complete --do-complete 'telha jobs can'",
 }
 
 
@@ -31,6 +31,7 @@ def complete(line):
     return [item.value if item.type == "plain" else f"<{item.type}>" for item in items]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("line", "expected"),
     [
@@ -55,7 +56,6 @@ def test_every_command_completes_without_opening_a_queue(tmp_path, monkeypatch, 
     assert (list(tmp_path.iterdir()), *capsys.readouterr()) == ([], "", "")
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("shell", INSTALL)
 def test_documented_setup_works_in_the_shell(shell, machine):
     if not shutil.which(shell):

@@ -35,11 +35,13 @@ def copy(stage, folder):
                 shutil.copy(source, folder / destination)
 
 
+@pytest.mark.quick
 def test_context_holds_exactly_what_is_copied():
     included = set(re.findall(r"^!(.+)", page("deploy/docker/Dockerfile.dockerignore"), re.MULTILINE))
     assert included == {source.split("/")[0] for sources, _ in copies(DOCKERFILE) for source in sources}
 
 
+@pytest.mark.quick
 def test_runtime_stage_installs_the_linked_libraries():
     if not shutil.which("readelf"):
         pytest.skip("readelf is not installed")
@@ -52,7 +54,6 @@ def test_runtime_stage_installs_the_linked_libraries():
     assert packages <= set(RUNTIME.split())
 
 
-@pytest.mark.matrix
 def test_stages_copy_everything_that_they_use(tmp_path):
     copy(ROCKSDB, tmp_path)
     environment = {**os.environ, "TELHA_CACHE_DIR": str(tmp_path / "cache"), "TELHA_COMPILE": "0"}

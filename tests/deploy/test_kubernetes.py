@@ -22,7 +22,6 @@ POOL_SIZE = int(re.search(r"both\sURLs\sthe\sparameter\s`pool_size=(\d+)`", GUID
 TELHA = [sys.executable, "-m", "telha_queue.cli"]
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("name", ["migrate", "server", "worker"])
 def test_manifests_match_the_schemas(name):
     validator = pytest.importorskip("kubernetes_validate")
@@ -30,6 +29,7 @@ def test_manifests_match_the_schemas(name):
         validator.validate(document, "1.30", strict=True)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("name", ["server", "worker"])
 def test_grace_period_outlasts_the_drain(name):
     assert pod(name)["terminationGracePeriodSeconds"] >= int(option(name, "--grace-secs")) + 15
@@ -46,6 +46,7 @@ def test_manifests_agree():
     assert applied == {path.name for path in KUBERNETES.iterdir()}
 
 
+@pytest.mark.quick
 def test_worker_can_write_to_the_home_of_the_image():
     home = re.search(r"--home-dir (\S+)", (KUBERNETES.parent / "docker/Dockerfile").read_text())[1]
     assert {"name": "HOME", "value": home} in container("worker")["env"]
@@ -53,6 +54,7 @@ def test_worker_can_write_to_the_home_of_the_image():
     assert {"name": name, "emptyDir": {}} in pod("worker")["volumes"]
 
 
+@pytest.mark.quick
 def test_connections_fit_a_default_postgresql():
     workers = documents("autoscaling")[0]["spec"]["maxReplicaCount"] * int(option("worker", "--processes"))
     servers = documents("server")[0]["spec"]["replicas"]
@@ -64,7 +66,6 @@ def test_connections_fit_a_default_postgresql():
     assert f"at most {connections} [connections]" in GUIDES
 
 
-@pytest.mark.matrix
 @pytest.mark.skipif(not shutil.which("promtool"), reason="promtool is not installed")
 def test_scaling_query_counts_ready_and_leased_jobs_once(tmp_path):
     busy = {
@@ -116,7 +117,6 @@ def get(name, port_name, path, **headers):
     return None, ""
 
 
-@pytest.mark.matrix
 @pytest.mark.linux
 def test_containers_answer_probes_and_scrapes(postgres_url, private_network, tmp_path):
     (tmp_path / "tasks.py").write_text(TASKS)

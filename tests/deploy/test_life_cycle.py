@@ -1,4 +1,4 @@
-"""Follow the guides: deploy release 99142fb, back up, upgrade under load, roll back and restore, losing no job."""
+"""Follow the guides: deploy the previous release, back up, upgrade under load, roll back and restore."""
 
 import json
 import os
@@ -16,7 +16,7 @@ from tests.deploy.guide import blocks
 from tests.deploy.manifests import container
 from tests.polling import wait_until
 
-pytestmark = [pytest.mark.matrix, pytest.mark.timeout(900)]
+pytestmark = pytest.mark.timeout(900)
 
 PRODUCER = """
 import select, sys
@@ -78,7 +78,7 @@ class Load:
 
 
 def test_directory(machine):
-    old, load, path = build_release("99142fb"), Load(machine), machine.root / "var/lib/telha/jobs"
+    old, load, path = build_release(), Load(machine), machine.root / "var/lib/telha/jobs"
 
     def follow(commands):
         machine.run(*commands)
@@ -117,7 +117,7 @@ def test_postgres(machine, postgres):
     """Replace each `kubectl` step by what it does to the pods."""
     from tests.postgres.programs import bin_directory
 
-    old, load = build_release("99142fb"), Load(machine)
+    old, load = build_release(), Load(machine)
     first, second = machine.build_release("1", old), machine.build_release("2", ROOT)
     on_loopback = [argument.replace("0.0.0.0:9400", "127.0.0.1:0") for argument in container("worker")["args"]]
     arguments = {first: ["worker", "--processes=2", "tasks"], second: on_loopback}
@@ -143,7 +143,7 @@ def test_postgres(machine, postgres):
         with load.producing(first, url):
             roll_out(first, old)
             machine.run(*blocks("Back up PostgreSQL")[0])
-            assert "applied" in machine.run(shlex.join(["telha", *container("migrate")["args"]]))
+            assert "is up to date" in machine.run(shlex.join(["telha", *container("migrate")["args"]]))
             roll_out(second, ROOT)
             roll_out(first, old)
             roll_out(second, ROOT)

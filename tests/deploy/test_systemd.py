@@ -30,23 +30,25 @@ def test_systemd_accepts_the_units(installed):
     assert [line for line in result.stderr.splitlines() if "telha" in line] == []  # unknown settings only warn
 
 
+@pytest.mark.quick
 def test_guide_enables_a_service_that_makes_the_units_wait_for_the_clock():
     assert all("time-sync.target" in SERVICES[name]["After"][0] for name in ("telha-server", "telha-worker@"))
     assert "systemctl enable systemd-time-wait-sync" in GUIDES
 
 
+@pytest.mark.quick
 def test_every_unit_gives_an_owner_the_same_sandbox():
     sandboxes = {re.search(r"\nUser=(.+\n)+", path.read_text())[0] for path in SYSTEMD.glob("*.service")}
     assert len(sandboxes) == 1
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("name", ["telha-server", "telha-worker@"])
 def test_stop_timeout_outlasts_the_drain(name):
     grace_secs = int(re.search(r"--grace-secs (\d+)", *SERVICES[name]["ExecStart"])[1])
     assert int(*SERVICES[name]["TimeoutStopSec"]) >= grace_secs + 15
 
 
-@pytest.mark.matrix
 def test_rotation_keeps_the_newest_snapshots_and_follows_only_a_success(installed):
     folder = installed.root / "var/lib/telha/snapshots"
     dated = [f"{year}0101T000000.000Z" for year in (2001, 2002, 2998, 2999)]
@@ -69,7 +71,6 @@ def test_rotation_keeps_the_newest_snapshots_and_follows_only_a_success(installe
     assert "1 job" in installed.run(f"telha restore /var/lib/telha/snapshots/{new} restored")
 
 
-@pytest.mark.matrix
 def test_waiting_for_the_server_ends_when_it_exits(installed):
     with subprocess.Popen(["true"]) as server:
         pass
@@ -77,7 +78,6 @@ def test_waiting_for_the_server_ends_when_it_exits(installed):
         installed.run(". /etc/telha/telha.env", f"MAINPID={server.pid} telha-await-server")
 
 
-@pytest.mark.matrix
 def test_backup_locks_out_another(installed):
     """Otherwise each could delete the other's snapshot, finished or not."""
     folder = installed.root / "var/lib/telha/snapshots"

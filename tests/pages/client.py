@@ -14,9 +14,12 @@ class DashboardClient(httpx2.Client):
     """A client that keeps cookies and can submit forms."""
 
     def submit_form(self, page: str, path: str, **fields: str) -> httpx2.Response:
-        """POST `fields` to `path` with the CSRF token found on `page`."""
-        match = re.search(r'name="form_token" value="(\w+)"', self.get(page).text)
-        return self.post(path, data={"form_token": match[1] if match else "", **fields})
+        """POST `fields` to `path`, with the CSRF token of `page` and the version in its first form for that path."""
+        html = self.get(page).text
+        token = re.search(r'name="form_token" value="(\w+)"', html)
+        version = re.search(rf'action="{re.escape(path)}".*name="version" value="(\w+)"', html)
+        hidden = {"form_token": token[1] if token else "", "version": version[1] if version else ""}
+        return self.post(path, data=hidden | fields)
 
     def text_of(self, page: str) -> str:
         """Return the text of a page without its markup."""

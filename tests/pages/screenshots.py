@@ -42,7 +42,7 @@ ANSWER = """The report for Q3 makes three points:
 def main() -> None:
     clock = ManualClock()
     with memory_queue(clock=clock) as queue, TemporaryDirectory() as directory:
-        server = Server(queue, directory, ServerSettings(grpc=None, http="127.0.0.1:0"))
+        server = Server(queue, directory, ServerSettings(grpc=None, http="127.0.0.1:0", anonymous=True))
         (listener,) = server.listeners
         state = listener._app.state
         job = Workload(state.auth.sessions.open(None, Exposure.OWNER), clock, state.site.histories).run()

@@ -3,8 +3,6 @@
 import subprocess
 import sys
 
-import pytest
-
 from telha_queue import Queue
 from tests.sample_agent import conversation
 
@@ -24,7 +22,6 @@ assert not [name for name in sys.modules if "pydantic_ai" in name]
 """
 
 
-@pytest.mark.matrix
 def test_views_do_not_import_pydantic_ai(tmp_path):
     with Queue.open(tmp_path) as queue:
         job = conversation(queue)

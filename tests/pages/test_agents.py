@@ -40,9 +40,10 @@ def test_retry_from_a_step_is_offered_first_and_confirmed(client, queue):
     assert re.search("2 steps will run again .* 5 support: model request .* 6 support: refund rejected", text)
     assert "find_order" not in text
     assert [client.get(f"{page}/steps/{number}/retry").status_code for number in (0, 7, "x")] == [422] * 3
-    assert client.submit_form(page, f"{page}/steps/6/retry", generation="9").status_code == 422
+    retry = f"{page}/steps/6/retry"
+    assert client.submit_form(retry, retry, version="of an earlier death").status_code == 409
     assert queue.get(ACME, job.job_id).state is JobState.DEAD
-    client.submit_form(page, f"{page}/steps/6/retry", generation=str(job.lease_generation))
+    client.submit_form(retry, retry)
     assert "6 support: refund discarded" in client.text_of(page)
     assert client.get(f"{page}/steps/5/retry").status_code == 409
 
@@ -53,7 +54,6 @@ def test_reply_that_ended_the_run_is_marked(client, queue):
     assert re.findall(r"(\w+) Rejected The agent gave up", text) == ["last"]
 
 
-@pytest.mark.matrix
 def test_long_confirmation_counts_the_rest(client, queue):
     page = f"/jobs/{store_agent(queue, *[request('a')] * 60, error='no').job_id}"
     assert re.search("59 steps will run again .* And 9 later steps", client.text_of(f"{page}/steps/2/retry"))
@@ -103,17 +103,17 @@ def test_model_text_stays_text(client, queue):
         assert len(html) < 40_000
 
 
-@pytest.mark.matrix
 def test_conversation_needs_the_read_permission(client, queue, directory):
     page, tokens = f"/jobs/{conversation(queue).job_id}", Tokens(directory)
-    client.submit_form("/login", "/login", token=tokens.create("a", [ACME], [Permission.WRITE, Permission.ENQUEUE]))
-    assert [client.get(path).status_code for path in (page, f"{page}/steps/6/retry")] == [403, 403]
+    bearer = {"Authorization": f"Bearer {tokens.create('a', [ACME], [Permission.WRITE, Permission.ENQUEUE])}"}
+    assert [client.get(path, headers=bearer).status_code for path in (page, f"{page}/steps/6/retry")] == [403, 403]
     client.submit_form("/login", "/login", token=tokens.create("b", [ACME], [Permission.READ]))
     assert "Let me look" in client.text_of(page)
     assert "Retry from" not in client.text_of(page)
     assert client.get(f"{page}/steps/6/retry").status_code == 403
 
 
+@pytest.mark.quick
 def test_frames_of_libraries_are_folded(client, make_dead_job):
     error = 'No\n  File "shop.py", line 1, in a\n  File "/lib/site-packages/httpx/a.py", line 2, in b'
     text = client.text_of(f"/jobs/{make_dead_job(error=error).job_id}")

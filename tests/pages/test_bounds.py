@@ -113,6 +113,7 @@ def test_the_warning_about_workers_covers_other_pages_of_schedules(client, queue
     assert "runs the stored schedules of" not in client.text_of("/schedules")
 
 
+@pytest.mark.quick
 def test_schedules_that_change_during_a_listing_share_one_more_listing(queue, calls):
     store_schedules(queue, 6, 2000)
     found = listing.find_schedules(queue)
@@ -142,6 +143,7 @@ def test_a_short_definition_of_many_values_is_not_parsed(queue, value):
     assert "larger than any that set_schedule writes" in list_schedules(queue)[0].problem
 
 
+@pytest.mark.quick
 def test_the_definition_with_most_values_is_listed(queue):
     headers = {f"h{number}": "[\\" * 25 for number in range(14)}  # a run has two more
     job = JobSpec("k", headers=headers, unique=Unique("u"), group="g", delay_secs=1 / 3, expires_secs=100 / 3)
@@ -149,6 +151,7 @@ def test_the_definition_with_most_values_is_listed(queue):
     assert list_schedules(queue) == [stored]
 
 
+@pytest.mark.quick
 def test_the_largest_definition_is_listed(queue):
     quotes = '"' * 255
     job = JobSpec(quotes[:128], headers={"a": quotes * 3}, unique=Unique(quotes), group=quotes)
@@ -285,11 +288,13 @@ def test_a_celery_message_with_too_many_values_is_not_parsed(queue):
     assert task("", [[[]]] * 100_000) is None
 
 
-@pytest.mark.parametrize("which", [JobFilter(text="no"), JobFilter(cause="no")])
-def test_a_slow_search_stops_with_a_cursor(queue, make_dead_jobs, monkeypatch, which):
+@pytest.mark.parametrize(
+    ("which", "timer"), [(JobFilter(text="no"), "monotonic"), (JobFilter(cause="no"), "thread_time")]
+)
+def test_a_slow_search_stops_with_a_cursor(queue, make_dead_jobs, monkeypatch, which, timer):
     mark_internal(queue, Scope.SYSTEM)
     dead = make_dead_jobs(5, error="no")
-    monkeypatch.setattr(search, "thread_time", count(1).__next__)  # a second for each job
+    monkeypatch.setattr(search, timer, count(1).__next__)  # a second for each job
     first = without_internal(queue).search(which)
     second = queue.search(which, after=first.after)
     assert (first.scanned, second.scanned, second.after) == (3, 2, None)

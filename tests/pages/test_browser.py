@@ -95,7 +95,6 @@ def complete_next(queue: Queue) -> JobRecord:
 
 
 @pytest.mark.parametrize("has_scripts", [True, False], ids=["scripts", "no scripts"])
-@pytest.mark.matrix
 def test_find_inspect_and_retry_dead_job(
     has_scripts: bool, open_page: Callable[..., Page], queue: Queue, make_dead_job: Callable[..., JobRecord]
 ) -> None:
@@ -104,7 +103,9 @@ def test_find_inspect_and_retry_dead_job(
     page.get_by_role("link", name="Dead letters").first.click()
     page.get_by_role("link", name="ingest:pdf").click()
     expect(page.get_by_role("heading", level=1)).to_contain_text("ingest:pdf dead")
-    expect(page.get_by_role("region", name="Dead: not retryable")).to_contain_text("no answer from the parser")
+    expect(page.get_by_role("region", name="Dead: not retried automatically")).to_contain_text(
+        "no answer from the parser"
+    )
     page.get_by_role("button", name="Retry this job").click()
     expect(page.get_by_role("heading", level=1)).to_contain_text("ingest:pdf pending")
     assert complete_next(queue).job_id == job.job_id
@@ -127,7 +128,6 @@ def test_live_updates_and_persistent_toggle(open_page: Callable[..., Page], queu
     expect(live).to_have_attribute("aria-pressed", "false")
 
 
-@pytest.mark.matrix
 def test_live_refresh_keeps_details_expanded_or_collapsed(
     open_page: Callable[..., Page], queue: Queue, make_dead_job: Callable[..., JobRecord]
 ) -> None:
@@ -144,7 +144,6 @@ def test_live_refresh_keeps_details_expanded_or_collapsed(
 
 
 @pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
-@pytest.mark.matrix
 def test_operator_retries_a_new_incident_among_old_dead_jobs(
     viewport: dict[str, int], open_page: Callable[..., Page], queue: Queue, clock: ManualClock, make_dead_jobs
 ) -> None:
@@ -167,7 +166,6 @@ def test_operator_retries_a_new_incident_among_old_dead_jobs(
     expect(page.get_by_role("link", name="Dead 1,100")).to_be_visible()
 
 
-@pytest.mark.matrix
 def test_focused_button_stays_with_its_job(
     open_page: Callable[..., Page], queue: Queue, clock: ManualClock, make_dead_job: Callable[..., JobRecord]
 ) -> None:
@@ -195,7 +193,6 @@ def test_focused_button_stays_with_its_job(
     assert [job.job_id for job in queue.list(state=JobState.PENDING)] == [kept.job_id]
 
 
-@pytest.mark.matrix
 def test_lost_connection_is_announced_until_the_server_returns(browser: Browser, queue: Queue, directory: Path) -> None:
     with browser.new_context() as context:
         context.add_init_script(SHORT_TIMERS)
@@ -211,7 +208,6 @@ def test_lost_connection_is_announced_until_the_server_returns(browser: Browser,
             expect(page.get_by_text("Connection lost")).to_have_count(0)
 
 
-@pytest.mark.matrix
 def test_unedited_copy_has_the_same_payload(open_page: Callable[..., Page], queue: Queue) -> None:
     page = open_page("/login")
     for payload in (b"\na\r\nb\rc\n ", "\ufeffé\x85\u2028</textarea>&amp;".encode(), bytes(range(256)), b""):
@@ -226,13 +222,11 @@ def test_unedited_copy_has_the_same_payload(open_page: Callable[..., Page], queu
         assert (copy.kind, copy.payload, copy.headers) == ("sms", payload, job.headers)
 
 
-@pytest.mark.matrix
 def test_filter_form_leads_to_a_bulk_action(open_page: Callable[..., Page], queue: Queue) -> None:
     queue.enqueue_many(Scope.named("acme "), [JobSpec("mail"), JobSpec("mail"), JobSpec("mailer")])
     page = open_page("/jobs?scope=acme+&state=pending", java_script_enabled=False)
     page.get_by_text("Filter", exact=True).click()
-    page.get_by_label("Kind prefix").fill(" mail ")
-    page.get_by_label("Exact kind").check()
+    page.get_by_label("Kind", exact=True).fill(" mail ")
     page.get_by_label("Since").fill("yesterday")
     page.get_by_role("button", name="Apply filter").click()
     expect(page.get_by_role("main").get_by_role("alert")).to_contain_text("Since: invalid time 'yesterday'")
@@ -244,7 +238,6 @@ def test_filter_form_leads_to_a_bulk_action(open_page: Callable[..., Page], queu
     assert [job.kind for job in queue.list(state=JobState.PENDING)] == ["mailer"]
 
 
-@pytest.mark.matrix
 def test_long_error_scrolls_with_the_keyboard(
     open_page: Callable[..., Page], make_dead_job: Callable[..., JobRecord]
 ) -> None:
@@ -258,7 +251,6 @@ def test_long_error_scrolls_with_the_keyboard(
     expect(error).not_to_have_js_property("scrollTop", 0)
 
 
-@pytest.mark.matrix
 def test_right_to_left_name_does_not_reorder_its_count(open_page: Callable[..., Page], make_dead_job) -> None:
     make_dead_job(HEBREW)
     chip = open_page("/dead").locator(".chip").first
@@ -304,7 +296,6 @@ def all_pages(queue: Queue, clock: ManualClock, make_dead_job: Callable[..., Job
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
 @pytest.mark.parametrize("group", ["incident", "fix", "other"])
-@pytest.mark.matrix
 def test_pages_are_accessible_and_fit_the_screen(
     group: str, scheme: str, viewport: dict[str, int], open_page: Callable[..., Page], all_pages: dict[str, list[str]]
 ) -> None:
@@ -324,7 +315,6 @@ def check_layout(page: Page, path: str) -> None:
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
-@pytest.mark.matrix
 def test_workflow_pages_are_accessible_and_fit_the_screen(
     scheme: str, viewport: dict[str, int], open_page: Callable[..., Page], queue: Queue, clock: ManualClock
 ) -> None:
@@ -336,7 +326,6 @@ def test_workflow_pages_are_accessible_and_fit_the_screen(
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
-@pytest.mark.matrix
 def test_limit_pages_are_accessible_and_fit_the_screen(
     scheme: str, viewport: dict[str, int], open_page: Callable[..., Page], queue: Queue
 ) -> None:
@@ -349,7 +338,6 @@ def test_limit_pages_are_accessible_and_fit_the_screen(
     check_layout(page, "/pauses")
 
 
-@pytest.mark.matrix
 def test_operator_adds_a_limit_and_overrides_a_key(open_page: Callable[..., Page], queue: Queue) -> None:
     page = open_page("/limits")
     page.get_by_role("link", name="Add a limit").click()
@@ -376,7 +364,6 @@ def test_operator_adds_a_limit_and_overrides_a_key(open_page: Callable[..., Page
     expect(page.get_by_role("row", name="scope acme")).to_contain_text("cooldown ends in 30 s Override: cost 500,000")
 
 
-@pytest.mark.matrix
 def test_workflow_page_follows_its_children_and_sends_a_signal(
     open_page: Callable[..., Page], queue: Queue, clock: ManualClock
 ) -> None:
@@ -394,7 +381,6 @@ def test_workflow_page_follows_its_children_and_sends_a_signal(
     expect(page.get_by_role("region", name="Steps")).to_contain_text('received approved "yes"', use_inner_text=True)
 
 
-@pytest.mark.matrix
 def test_skip_link_focuses_content(open_page: Callable[..., Page], make_dead_job: Callable[..., JobRecord]) -> None:
     make_dead_job()
     page = open_page("/dead")

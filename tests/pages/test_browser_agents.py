@@ -10,7 +10,7 @@ from playwright.sync_api import Locator, Page, expect
 from tests.pages.test_browser import VIEWPORTS, browser, check_layout, fast_polling, open_page  # noqa: F401 - fixtures
 from tests.sample_agent import hostile_agent
 
-pytestmark = [pytest.mark.matrix, pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)]
+pytestmark = pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
 
 
 @pytest.fixture

@@ -14,7 +14,6 @@ __all__ = ["browser", "fast_polling", "open_page"]
 
 
 @pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
-@pytest.mark.matrix
 def test_choose_a_job_by_prefix_and_see_why_it_waits(
     viewport: dict[str, int], open_page: Callable[..., Page], queue: Queue, make_dead_job: Callable[..., JobRecord]
 ) -> None:

@@ -8,7 +8,6 @@ from tests.output_rows import store_output
 from tests.pages.test_browser import ACME, browser, fast_polling, open_page
 
 __all__ = ["browser", "fast_polling", "open_page"]
-pytestmark = pytest.mark.matrix
 OUTPUT = "[data-output] pre"
 
 
@@ -61,3 +60,10 @@ def test_five_visible_pages_leave_a_connection(open_page, queue, job):
     store_output(queue, job, 2, b'"b"')
     for page in context.pages:
         expect(page.locator(OUTPUT)).to_have_text("ab")
+
+
+def test_output_continues_after_items_that_the_job_has_discarded(open_page, queue, job):
+    store_output(queue, job, 90, b'"the rest"')
+    page = open_page(f"/jobs/{job.job_id}")
+    expect(page.locator(OUTPUT)).to_have_text("the rest")
+    expect(page.get_by_text("Earlier output is omitted")).to_be_visible()

@@ -6,13 +6,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import expect
 
 from telha_queue.server.tokens import Tokens
 from tests.pages.test_browser import VIEWPORTS, browser, open_page  # noqa: F401 - fixtures
-
-pytestmark = pytest.mark.matrix
 
 
 def test_first_job_is_on_the_first_screen(open_page, directory: Path, make_dead_jobs) -> None:

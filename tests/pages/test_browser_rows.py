@@ -14,7 +14,6 @@ from telha_queue.schedules import set_schedule
 from tests.pages.conftest import ACME
 from tests.pages.test_browser import VIEWPORTS, browser, check_layout, fast_polling, open_page  # noqa: F401 - fixtures
 
-pytestmark = pytest.mark.matrix
 NAMES = "billing.invoices.generate_monthly_statement_for_customer", "GenerateMonthlyStatementJob", "k" * 128
 BROKEN_WORDS = """() => {
   const broken = [], walker = document.createTreeWalker(document.querySelector("main"), NodeFilter.SHOW_TEXT);

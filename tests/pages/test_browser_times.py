@@ -15,7 +15,6 @@ __all__ = ["browser", "fast_polling", "open_page"]
 @pytest.mark.parametrize(
     ("viewport", "scheme"), [(VIEWPORTS["desktop"], "dark"), (VIEWPORTS["phone"], "light")], ids=VIEWPORTS
 )
-@pytest.mark.matrix
 def test_follow_a_pipeline(viewport, scheme, open_page, queue, clock):
     Ingest(queue, clock, pages=12).run()
     run = Ingest(queue, clock).run(has_children=False)

@@ -13,7 +13,6 @@ __all__ = ["browser", "fast_polling", "open_page"]
 
 
 @pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
-@pytest.mark.matrix
 def test_follow_a_new_error_and_filter_by_signal(viewport, open_page, queue, clock):
     Ingest(queue, clock).run()
     page = open_page("/", viewport=viewport)

@@ -92,8 +92,8 @@ def test_outer_spaces_in_links_select_other_jobs(client: DashboardClient, queue:
         assert queue.list(state=JobState.PENDING) == [other], query
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("action", ["retry", "archive"])
-@pytest.mark.matrix(keep=["retry"])
 def test_preview_pins_a_relative_time_range(
     client: DashboardClient, queue: Queue, clock, make_dead_jobs, action: str
 ) -> None:
@@ -132,8 +132,8 @@ def test_large_action_continues_in_batches_past_skipped_jobs(
 def test_dead_retry_takes_an_exact_kind_and_an_error(client: DashboardClient, queue: Queue, make_dead_jobs) -> None:
     make_dead_jobs(3)
     others = make_dead_jobs(1, "mailer") + make_dead_jobs(1, error="timeout")
-    assert client.preview("/dead/retry?error=is+full&kind=mail")[0] == "Retry 3 jobs"
-    assert client.confirm("/dead/retry", error="is full", kind="mail") == "/dead?retried=3"
+    label, target = client.preview("/dead/retry?error=is+full&kind=mail")
+    assert (label, client.confirm(target)) == ("Retry 3 jobs", "/dead?retried=3")
     assert queue.list(state=JobState.DEAD) == others
 
 
@@ -143,9 +143,11 @@ def test_invalid_action_changes_nothing(client: DashboardClient, queue: Queue, m
     for target in ("purge", "cancel?state=ready", *(f"retry?{query}" for query in queries)):
         assert client.get(f"/bulk/{target}").status_code == 422, target
         assert client.submit_form("/pauses", f"/bulk/{target}").status_code == 422, target
+    for target in ("/bulk/retry", f"/bulk/retry/selected?job={jobs[0].job_id}"):
+        assert "needs a preview" in client.submit_form("/pauses", target).text
     assert queue.list() == jobs[::-1]
 
 
-def test_action_returns_only_to_this_site(client: DashboardClient) -> None:
+def test_action_returns_only_to_this_site(client: DashboardClient, queue: Queue) -> None:
     for url in ("//other.example", "https://other.example", "/\\other.example"):
-        assert client.confirm("/bulk/retry", next=url) == "/dead?retried=0"
+        assert client.confirm(f"/bulk/retry?preview={queue.now_us()}~~~0", next=url) == "/dead?retried=0"

@@ -10,9 +10,9 @@ import pytest
 from telha_queue.causes import cause_of
 from telha_queue.job import JobRecord, JobSpec, JobState
 from telha_queue.queue import Queue
+from telha_queue.render.causes import causes_of
 from telha_queue.scope import Scope
 from telha_queue.server.pages import dead
-from telha_queue.server.pages.causes import causes_of
 from tests.pages.client import DashboardClient
 
 ACME = Scope.named("acme")
@@ -64,6 +64,7 @@ def test_cause_masks_variable_parts(error: str, expected: str, make_dead_job: Ca
     assert cause_of(make_dead_job(error=error)) == expected
 
 
+@pytest.mark.quick
 def test_expired_leases_form_one_cause(make_queue: Callable[..., Queue], clock) -> None:
     queue = make_queue(max_attempts=1)
     for worker in ("host-a:1", "host-b:2"):
@@ -80,7 +81,6 @@ def dead_ids(queue: Queue) -> set[object]:
 
 
 @pytest.mark.parametrize("page", ["/", "/dead"])
-@pytest.mark.matrix(keep=["/"])
 def test_recent_causes_come_first(client: DashboardClient, clock, make_dead_jobs, page: str) -> None:
     for count, error, secs in ((40, "yesterday", 7200), (20, "earlier", 1200), (2, "rare", 10), (3, "common", 10)):
         make_dead_jobs(count, error=f"{error} fault")
@@ -107,7 +107,6 @@ def test_overview_omits_old_jobs_if_there_are_recent_ones(
     assert dead_ids(queue) == {job.job_id for job in old}
 
 
-@pytest.mark.matrix
 def test_samples_are_labelled(client: DashboardClient, make_dead_jobs) -> None:
     make_dead_jobs(500)
     assert "sample" not in client.text_of("/") + client.text_of("/dead")
@@ -128,7 +127,6 @@ def test_samples_are_labelled(client: DashboardClient, make_dead_jobs) -> None:
         ("50% & more + less #a", "50% "),
     ],
 )
-@pytest.mark.matrix(keep=["mailbox*"])
 def test_retry_changes_only_the_jobs_of_its_cause(
     client: DashboardClient, queue: Queue, clock, make_dead_jobs, error: str, similar: str
 ) -> None:
@@ -161,7 +159,10 @@ def test_retry_keeps_to_its_page_among_jobs_that_died_at_once(
 def test_retry_keeps_the_filter_of_its_page(client: DashboardClient, queue: Queue, make_dead_jobs) -> None:
     make_dead_jobs(2, "mail")
     others = make_dead_jobs(3, "index")
-    assert client.confirm(client.preview(client.link("/dead?kind=ma", "Retry 2 jobs…"))[1]) == "/dead?kind=ma&retried=2"
+    assert (
+        client.confirm(client.preview(client.link("/dead?kind=mail", "Retry 2 jobs…"))[1])
+        == "/dead?kind=mail&retried=2"
+    )
     assert dead_ids(queue) == {job.job_id for job in others}
 
 

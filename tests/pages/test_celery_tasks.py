@@ -1,5 +1,7 @@
 """Celery's tasks and control messages in the dashboard and the HTTP API."""
 
+import pytest
+
 from telha_queue import Scope
 from telha_queue.facade.framework_tasks import STARTED
 from telha_queue.server.access import Permission
@@ -29,6 +31,7 @@ def test_task_is_shown_and_found_by_its_id(queue, client):
     assert found().endswith("&state=archived")
 
 
+@pytest.mark.quick
 def test_token_of_another_scope_does_not_find_the_task(queue, client, directory):
     enqueue_task(queue)
     token = Tokens(directory).create("other", [Scope.named("other")], [Permission.READ])

@@ -38,6 +38,7 @@ def recorded(queue: Queue, clock: ManualClock) -> None:
         run(clock, 60, histories)
 
 
+@pytest.mark.quick
 def test_gap_is_neither_zero_nor_a_spike() -> None:
     buckets = minutes({0: {"mail": Values(240)}, 1: {}}) | minutes({30: {"mail": Values(20)}}, covered_secs=10)
     charts = charts_of(buckets | minutes({45: {"mail": Values(99)}}, covered_secs=1), HOUR, NOW_US)
@@ -46,6 +47,7 @@ def test_gap_is_neither_zero_nor_a_spike() -> None:
     assert charts.gaps == "M3.3 0H50.0V100H3.3ZM51.7 0H100.0V100H51.7Z"
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("values", "unit", "rates", "waits"),
     [
@@ -61,6 +63,7 @@ def test_value_axes(values: Values, unit: str, rates: list[str], waits: list[str
     assert [tick.label for tick in charts.waits.ticks] == waits
 
 
+@pytest.mark.quick
 def test_time_axes() -> None:
     assert charts_of({}, HOUR, NOW_US).times == [(0, "00:00"), (25, "00:15"), (50, "00:30"), (75, "00:45")]
     days = [tick.label for tick in charts_of({}, PERIODS[-1], NOW_US).times]
@@ -91,7 +94,6 @@ def test_token_sees_only_its_scope(client: DashboardClient, directory: Path) -> 
 
 
 @pytest.mark.usefixtures("recorded")
-@pytest.mark.matrix
 def test_select_period_and_kind_without_scripts(open_page: Callable[..., Page]) -> None:  # noqa: F811
     page = open_page("/?scope=acme", java_script_enabled=False)
     history = page.get_by_role("region", name="History")
@@ -110,7 +112,6 @@ def test_select_period_and_kind_without_scripts(open_page: Callable[..., Page]) 
 @pytest.mark.usefixtures("recorded")
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
-@pytest.mark.matrix
 def test_charts_are_accessible_and_cards_are_filled(
     scheme: str,
     viewport: dict[str, int],

@@ -8,6 +8,8 @@ import pytest
 
 from telha_queue.server.pages.contents import MAX_CHARS, contents_of
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("data", "format_name", "text"),

@@ -38,12 +38,13 @@ def test_cancellations_are_labelled_but_still_match_as_dead(client, queue):
     job = queue.cancel(ACME, queue.lease_next(ACME, "part", worker_id="w").job_id, "not needed")
     for path in "/jobs?state=dead", "/jobs?text=dead", f"/jobs/{run.job_id}":
         assert f"{job.job_id} cancelled" in client.text_of(path)
-    assert "1 dead, 1 cancelled, 1 pending" in client.text_of(f"/jobs/{run.job_id}")
+    assert "2 dead 1 pending of 3" in client.text_of(f"/jobs/{run.job_id}")
     assert "Dead:" not in client.text_of(f"/jobs/{job.job_id}")
     assert client.get("/dead").text.count('class="state cancelled"') == 1
     assert client.get(f"/v1/work-items/{job.job_id}").json()["state"] == "dead"
 
 
+@pytest.mark.quick
 def test_guards_count_as_control_jobs(client, queue, clock):
     ids = bury_jobs(queue, clock, [2], "telha.guard")
     assert client.job_ids("/jobs") == ids

@@ -112,7 +112,6 @@ def test_servers_on_postgres_count_each_job_once(postgres_queues: tuple[Queue, Q
         assert sum(each.covered_us for each in new.buckets(None, period, clock()).values()) == 240_000_000
 
 
-@pytest.mark.matrix
 def test_postgres_folds_idle_kinds_without_a_spike(postgres_queues: tuple[Queue, Queue], clock: ManualClock) -> None:
     queue, _ = postgres_queues
     finish(queue, "once", 5, 2)
@@ -125,6 +124,7 @@ def test_postgres_folds_idle_kinds_without_a_spike(postgres_queues: tuple[Queue,
     assert totals(histories, clock) == {"mail": (1, 0, 0)}
 
 
+@pytest.mark.quick
 def test_waits_by_kind_and_scope(queue: Queue, clock: ManualClock, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(history, "MAX_WAITING_KINDS", 2)
     histories = start(queue)
@@ -136,6 +136,7 @@ def test_waits_by_kind_and_scope(queue: Queue, clock: ManualClock, monkeypatch: 
     assert totals(histories, clock) == {"": (0, 0, 30), "rare": (0, 0, 20), "mail": (0, 0, 20), "sms": (0, 0, 10)}
 
 
+@pytest.mark.quick
 def test_internal_scopes_are_left_out(queue: Queue, clock: ManualClock) -> None:
     mark_internal(queue, GLOBEX)
     histories = start(queue)
@@ -157,6 +158,7 @@ def test_rings_are_bounded(queue: Queue, clock: ManualClock) -> None:
     assert max(each.covered_us for each in histories.buckets(None, WEEK, clock()).values()) <= 600_000_000
 
 
+@pytest.mark.quick
 def test_kinds_are_bounded_and_failing_ones_kept(queue: Queue, clock: ManualClock) -> None:
     histories = start(queue)
     for number in range(buckets.MAX_KINDS + 5):
@@ -239,3 +241,15 @@ def test_rows_require_access_to_all_scopes(queue: Queue) -> None:
             tenant.data(FAMILY).scan(prefix)
     with pytest.raises(PermissionDenied), tenant.transaction() as tx:
         tx.put(FAMILY, b"s" + ACME.key, b"")
+
+
+def test_samples_do_not_bring_back_the_history_of_an_erased_scope(clock: ManualClock) -> None:
+    with memory_queue(clock=clock) as queue:
+        histories = start(queue)
+        for secs in (60, 10):  # one sample is saved, and one is not
+            finish(queue, "mail", 3)
+            run(clock, secs, histories)
+        assert any(ACME.key in key for key in stored_keys(queue))
+        queue.erase(ACME)
+        run(clock, 60, histories)
+        assert not any(ACME.key in key for key in stored_keys(queue))

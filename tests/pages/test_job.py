@@ -61,6 +61,7 @@ def test_copy_applies_edits_and_keeps_the_rest(client: DashboardClient, queue: Q
     assert queue.find(job.job_id) == job
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("payload", "submitted", "expected"),
     [
@@ -72,7 +73,6 @@ def test_copy_applies_edits_and_keeps_the_rest(client: DashboardClient, queue: Q
     ],
     ids=["LF", "CRLF", "cleared", "binary", "large"],
 )
-@pytest.mark.matrix(keep=["CRLF", "binary"])
 def test_edited_payload_keeps_its_format(client: DashboardClient, queue: Queue, payload, submitted, expected) -> None:
     copy_of(client, queue.enqueue(ACME, "mail", payload), payload=submitted)
     assert [job.payload for job in queue.list()] == [payload, expected]
@@ -84,7 +84,7 @@ def test_rejected_copy_keeps_the_input(client: DashboardClient, queue: Queue) ->
         "not valid Base64": {"payload": "not base64!"},
         "kind must be": {"kind": ""},
         "priority must be": {"priority": "300"},
-        "max_attempts must be": {"max_attempts": "many"},
+        "the attempt limit must be": {"max_attempts": "many"},
         "occurs twice": {"name0": "a", "name1": "a"},
         "has no name": {"value0": "1"},
     }.items():
@@ -96,17 +96,15 @@ def test_rejected_copy_keeps_the_input(client: DashboardClient, queue: Queue) ->
 
 def test_form_submitted_twice_enqueues_one_copy(client: DashboardClient, queue: Queue) -> None:
     job = queue.cancel(ACME, queue.enqueue(ACME, "mail", unique=Unique("ann")).job_id)
-    first, second = (
-        re.search(r'"form_id" value="(\w+)"', client.get(f"/jobs/{job.job_id}/copy").text)[1] for _ in "12"
-    )
-    assert len({copy_of(client, job, form_id=first, unique="1").headers["location"] for _ in range(2)}) == 1
-    copy_of(client, job, form_id=first, priority="7")
-    copy_of(client, job, form_id=second, priority="7")
+    page = f"/jobs/{job.job_id}/copy"
+    first, second = (re.search(r'"form_token" value="(\w+)"', client.get(page).text)[1] for _ in "12")
+    assert len({copy_of(client, job, form_token=first, unique="1").headers["location"] for _ in range(2)}) == 1
+    copy_of(client, job, form_token=first, priority="7")
+    copy_of(client, job, form_token=second, priority="7")
     assert [each.priority for each in queue.list() if each != job] == [7, 7, 128]
 
 
 @pytest.mark.parametrize("until", ["done", "leased", 60])
-@pytest.mark.matrix(keep=["done"])
 def test_copy_never_resolves_to_the_original(client: DashboardClient, queue: Queue, clock, until) -> None:
     job = queue.enqueue(ACME, "mail", idempotency_key="order-7", unique=Unique("ann", until, "replace"))
     assert copy_of(client, job, unique="1").status_code == 409
@@ -115,5 +113,5 @@ def test_copy_never_resolves_to_the_original(client: DashboardClient, queue: Que
     queue.cancel(ACME, job.job_id)
     clock.advance(secs=61)
     copy_of(client, job, unique="1")
-    keys = [(each.idempotency_key, each.unique_key) for each in queue.list()]
-    assert keys == [(None, None), (None, "ann"), ("order-7", "ann")]
+    keys = [(each.idempotency_key[:5], each.unique_key) for each in queue.list()]
+    assert keys == [("copy:", None), ("copy:", "ann"), ("order", "ann")]

@@ -17,6 +17,8 @@ from telha_queue.worker import Job, Lane, Worker, task
 from tests.conftest import TIMEOUT_SECS
 from tests.pages.client import DashboardClient
 
+pytestmark = pytest.mark.quick
+
 
 @task("mail")
 def send(job: Job) -> None:

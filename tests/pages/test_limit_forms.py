@@ -48,7 +48,6 @@ def test_pages_show_why_jobs_wait(client, queue):
 @pytest.mark.parametrize(
     "scope", [Scope.named(" padded "), Scope.tenant(UUID(int=5), UUID(int=6)), Scope.named("system"), Scope.SYSTEM]
 )
-@pytest.mark.matrix(keep=["scope0"])
 def test_editing_changes_only_the_edited_field(client, queue, scope):
     kinds = (Exact("a, b*"), "a*", Exact("x"), "x", MARKUP, *(f"k{number}" for number in range(59)))
     rates = {"rate": (7, 90.000001), "cost_rate": (10**15, 5400)}
@@ -62,13 +61,17 @@ def test_editing_changes_only_the_edited_field(client, queue, scope):
     [after] = queue.limits()
     assert after == before._replace(waiting=4)
     assert [*map(type, after.kinds)] == [*map(type, before.kinds)]
-    submit(client, form, "/limits/remove")
+    assert [submit(client, form, f"/limits/{action}").status_code for action in ("edit", "remove")] == [409, 409]
+    assert queue.limits() == [after]
+    submit(client, client.link("/limits", "Edit…"), "/limits/remove")
     assert queue.limits() == []
     assert submit(client, form, "/limits/edit").status_code == 422
 
 
+@pytest.mark.quick
 def test_rejected_limit_keeps_the_input(client, queue):
     queue.set_limit("taken", running=1)
+    queue.enqueue(ACME, "embed")
     typed = {"name": " llm ", "limit_scope": "acme", "by": "scope", "kind0": "embed", "exact0": "1", "cost_rate": "9/m"}
     for error, change in {
         "exists; edit it": {"name": "taken"},

@@ -48,6 +48,7 @@ def test_list_filters(client: DashboardClient, jobs: list[JobRecord]) -> None:
         assert [job for job in jobs if str(job.job_id) in text] == expected
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("max_jobs", [1, 2])
 def test_overview_counts_ready_jobs_of_small_backlogs(
     client: DashboardClient, monkeypatch: pytest.MonkeyPatch, max_jobs: int

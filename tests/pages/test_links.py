@@ -7,6 +7,8 @@ import re
 from collections.abc import Callable
 from pathlib import Path
 
+import pytest
+
 from telha_queue import JobRecord, Queue
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
@@ -50,12 +52,14 @@ def test_redirects_and_cookie_have_the_prefix(client: DashboardClient, server: s
     assert client.get("/dead").headers["location"] == "/telha/login?next=%2Fdead%3F"
     client.headers["X-Forwarded-Proto"] = "https"
     login = client.submit_form("/login", "/login", token=token, next="/dead").headers
+    client.headers["Cookie"] = login["set-cookie"].partition(";")[0]  # the client keeps a secure cookie for https
     logout = client.submit_form("/login", "/logout").headers
     assert (login["location"], logout["location"]) == ("/telha/dead", "/telha/")
     assert {"Path=/telha", "Secure"} <= set(login["set-cookie"].split("; "))
     assert "Path=/telha;" in logout["set-cookie"]
 
 
+@pytest.mark.quick
 def test_sign_in_ignores_next_with_control_characters(client: DashboardClient, directory: Path) -> None:
     token = Tokens(directory).create("ann", None, [Permission.READ])
     for target in ("/\t/host", "/\n/host", "/\r\\host"):

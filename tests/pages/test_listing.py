@@ -29,7 +29,6 @@ def test_newest_first_by_end_time(client: DashboardClient, queue: Queue, clock) 
 
 
 @pytest.mark.parametrize("query", ["kind=mail", "order=queue", "state=ready"])
-@pytest.mark.matrix(keep=["kind=mail", "order=queue"])
 def test_pages_cover_all_jobs(client: DashboardClient, queue: Queue, query: str) -> None:
     jobs = ids(*queue.enqueue_many(ACME, [JobSpec("mail")] * 120))
     path, pages = f"/jobs?{query}", []
@@ -52,11 +51,11 @@ def wanted(queue: Queue, clock):
 
 
 def test_every_filter_selects(client: DashboardClient, wanted) -> None:
-    queries = "kind=sy", "kind=sync&exact=1", "scope=globex", "group=eu", "error=torn", "cause=disk … is torn"
+    queries = "kind=sync", "kind=sync&exact=1", "scope=globex", "group=eu", "error=torn", "cause=disk … is torn"
     queries += "worker=host-b", "header=user=ann", f"id={wanted.job_id.hex[:10].upper()}", "key=order-7", "until=5m"
     for query in queries:
         assert client.job_ids(f"/jobs?state=Dead&{query}") == client.job_ids(f"/dead?{query}") == ids(wanted), query
-    assert client.job_ids("/jobs?kind=sy&exact=1") == []
+    assert client.job_ids("/jobs?kind=sy") == []
     assert len(client.job_ids("/jobs?kind=&exact=1&group=&since=+&id=+")) == 2
 
 
@@ -67,7 +66,7 @@ def test_invalid_filter_is_explained(client: DashboardClient) -> None:
         "id=12": "8 to 32 hexadecimal digits",
         "after=x": "cursor",
         "order=oldest": "order must be queue",
-        "state=ready&error=x": "error applies only to lists that are newest first",
+        "order=queue&error=x": "error applies only to lists that are newest first",
     }.items():
         response = client.get(f"/jobs?{query}")
         assert (response.status_code, message in response.text) == (422, True), query
@@ -90,6 +89,7 @@ def test_invalid_field_is_shown_in_the_form(client: DashboardClient) -> None:
             assert 'data-live=""' in response.text  # a live update would reload the page endlessly
 
 
+@pytest.mark.quick
 def test_filter_form_trims_only_what_was_typed(client: DashboardClient) -> None:
     fields = {"from": "/dead?scope=acme+&group=+&error=x&page=2", "scope": "acme ", "group": " ", "kind": " mail "}
     assert client.get("/filter", params=fields).headers["location"] == "/dead?scope=acme+&kind=mail&group=+"
@@ -104,12 +104,14 @@ def test_search_box_finds_a_cause_as_it_is_displayed(client: DashboardClient, ma
     assert client.job_ids(client.get("/find", params={"q": displayed}).headers["location"]) == ids(job)
 
 
+@pytest.mark.quick
 def test_search_box_finds_each_field(client: DashboardClient, queue: Queue, wanted) -> None:
     def found(text: str) -> str:
         return client.get("/find", params={"q": text}).headers["location"]
 
     for text, query in {
-        "syn": "kind=syn",
+        "sync": "kind=sync",
+        "syn": "text=syn",
         "globex": "scope=globex",
         "is torn": "error=is+torn",
         "disk … is torn": "state=dead&cause=disk+%E2%80%A6+is+torn",

@@ -10,6 +10,8 @@ from telha_queue.scope import Scope
 from telha_queue.server.pages.timeline import timeline_of
 from telha_queue.testing import ManualClock
 
+pytestmark = pytest.mark.quick
+
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 SECOND = 1_000_000
 

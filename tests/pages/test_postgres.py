@@ -8,6 +8,8 @@ from telha_queue import JobState, connect
 from tests.pages.conftest import ACME
 from tests.pages.workload import enqueue_ticks
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def queue(postgres_url):

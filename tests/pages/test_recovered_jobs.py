@@ -7,6 +7,8 @@ from telha_queue.causes import cause_of
 from telha_queue.render import describe, schedules
 from telha_queue.search import JobFilter
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 ERROR = "ConnectionError: overloaded"
 

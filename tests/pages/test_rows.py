@@ -137,10 +137,11 @@ def test_action_changes_only_previewed_and_unchanged_jobs(client: DashboardClien
     assert client.confirm(target) == "/dead?retried=0&refused=3"
 
 
+@pytest.mark.quick
 def test_empty_or_invalid_selection_changes_nothing(client: DashboardClient, queue: Queue) -> None:
     job = queue.enqueue(ACME, "mail")
     assert "No jobs are selected" in client.text_of(selection("cancel"))
-    assert client.confirm(selection("cancel")) == "/jobs?cancelled=0"
+    assert client.submit_form("/pauses", selection("cancel")).status_code == 422
     too_many = ",".join(uuid4().hex for _ in range(1001))
     for path in (selection("cancel", "x"), selection("purge", job.job_id), selection("cancel", too_many)):
         assert client.get(path).status_code == 422
@@ -166,4 +167,5 @@ def test_token_acts_and_searches_only_within_its_rights(client: DashboardClient,
     assert client.post("/v1/bulk/cancel", json=probe).status_code == 403
     sign_in(Permission.READ, Permission.WRITE)
     assert client.job_ids(path) == [str(job.job_id) for job in jobs[:2]]
-    assert client.confirm(path) == "/jobs?cancelled=2&refused=1"
+    forged = f"{path}&preview={queue.last_seen_us()}~~~3"
+    assert client.confirm(forged) == "/jobs?cancelled=2&refused=1"

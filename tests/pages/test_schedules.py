@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import re
 from html import unescape
+from unittest.mock import ANY
 
 import pytest
 
-from telha_queue import Exact, JobSpec, Unique
-from telha_queue.schedules import get_schedule, list_schedules, set_schedule
+from telha_queue import Exact, JobSpec, JobState, Unique
+from telha_queue.errors import InvalidArgument
+from telha_queue.schedules import edit_schedule, get_schedule, list_schedules, set_schedule
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from tests.pages.conftest import ACME
@@ -28,10 +30,11 @@ def form_values(html: str) -> dict[str, str]:
 
 
 def test_the_life_of_a_schedule(client, queue):
+    queue.cancel(ACME, queue.enqueue(ACME, "report").job_id)
     blank = form_values(client.get("/schedules/add").text)
-    fields = blank | TARGET | {"kind": " report ", "cron": "0 25 * * *", "payload": "inbox", "skips_overlap": "1"}
+    fields = blank | TARGET | {"kind": " report ", "cron": "0 25 * * *", "payload": "[]", "skips_overlap": "1"}
     rejected = client.post("/schedules/add", data=fields)
-    assert (rejected.status_code, form_values(rejected.text)) == (422, fields)
+    assert (rejected.status_code, form_values(rejected.text)) == (422, fields | {"form_token": ANY})
     assert "invalid cron expression" in rejected.text
     assert client.post("/schedules/add", data=fields | {"cron": "0 2 * * *", "zone": "Asia/Tokyo"}).status_code == 303
     text = client.text_of("/schedules")
@@ -42,13 +45,13 @@ def test_the_life_of_a_schedule(client, queue):
 
     client.post("/schedules/edit", data=form_values(client.get(EDIT).text) | {"cron": "", "zone": "", "every": "15m"})
     definition = get_schedule(queue, ACME, "nightly").definition
-    assert (definition.every_secs, definition.skips_overlap, definition.job) == (900, True, JobSpec("report", b"inbox"))
+    assert (definition.every_secs, definition.skips_overlap, definition.job) == (900, True, JobSpec("report", b"[]"))
     location = client.submit_form("/schedules", "/schedules/run", **TARGET).headers["location"]
-    assert location == f"/jobs/{queue.list(kinds='report')[0].job_id}"
+    assert location == f"/jobs/{queue.list(state=JobState.PENDING, kinds='report')[0].job_id}"
     client.submit_form("/schedules", "/schedules/pause", **TARGET)
     assert "acme paused waiting" in client.text_of("/schedules")
     client.submit_form("/schedules", "/schedules/resume", **TARGET)
-    assert "Warning: this includes 1 stored schedule" in client.text_of("/bulk/cancel")
+    assert "they are stored schedules" in client.text_of("/bulk/cancel")
 
     stale = form_values(client.get(EDIT).text)
     client.submit_form(EDIT, "/schedules/remove", **TARGET)
@@ -83,3 +86,12 @@ def test_a_reader_gets_no_forms(client, queue, directory):
     assert "nightly" in client.text_of("/schedules")
     assert "/schedules/" not in client.get("/schedules").text
     assert client.submit_form("/schedules", "/schedules/remove", **TARGET).status_code == 403
+
+
+@pytest.mark.quick
+def test_an_edit_that_expects_an_earlier_definition_is_refused(queue):
+    old = set_schedule(queue, ACME, "nightly", JobSpec("report"), every_secs=60).definition
+    new = edit_schedule(queue, ACME, "nightly", every_secs=90, expected=old).definition
+    with pytest.raises(InvalidArgument, match="has changed"):
+        edit_schedule(queue, ACME, "nightly", every_secs=30, expected=old)
+    assert get_schedule(queue, ACME, "nightly").definition == new

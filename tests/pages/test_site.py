@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable
 from html import unescape
 from pathlib import Path
-from urllib.parse import parse_qsl
+from urllib.parse import parse_qsl, quote
 from uuid import uuid4
 
 import pytest
@@ -37,7 +37,7 @@ def sign_in(client: DashboardClient, directory: Path) -> Callable[..., object]:
 
 
 PAGES = ["/", "/?scope=acme", "/jobs", "/jobs?state=dead", "/dead", "/dead/retry", "/pauses", "/limits"]
-PAGES += ["/workers", "/schedules", "/bulk/cancel", "/find?q=</pre>", "/jobs?header=<script>alert(1)"]
+PAGES += ["/workers", "/schedules", "/bulk/cancel", f"/find?q={quote(MARKUP)}", "/jobs?header=<script>alert(1)"]
 
 
 def test_job_content_is_escaped(client: DashboardClient, queue: Queue, make_dead_job: Callable[..., JobRecord]) -> None:
@@ -73,12 +73,12 @@ def test_payload_downloads_as_attachment(client: DashboardClient, make_dead_job:
     assert client.get(f"/jobs/{job.job_id}/contents?what=key").status_code == 404
 
 
-FORMS = [path.format(job_id="{}", action="retry", number=1) for path in (*POST_VIEWS, "/logout")]
+FORMS = [path.format(job_id="{}", action="retry", number=1) for path in POST_VIEWS]
 
 
 def test_forms_reject_csrf(client: DashboardClient, queue: Queue, make_dead_job: Callable[..., JobRecord]) -> None:
     job = make_dead_job()
-    own = client.get("/pauses").text.partition('name="form_token" value="')[2][:64]
+    own = client.get("/pauses").text.partition('name="form_token" value="')[2].partition('"')[0]
     for form in FORMS:
         for fields in ({}, {"form_token": "0" * 64}):
             assert client.post(form.format(job.job_id), data={"kind": "mail", **fields}).status_code == 403, form
@@ -180,8 +180,24 @@ def test_sign_in_and_out(client: DashboardClient, sign_in: Callable[..., object]
     assert (response.status_code, response.headers["location"]) == (303, "/jobs")
     assert "HttpOnly" in response.headers["set-cookie"]
     assert client.get("/").status_code == 200
-    client.submit_form("/", "/logout")
+    forged = client.post("/logout")
+    assert (forged.status_code, "Sign out" in forged.text, client.get("/").status_code) == (403, True, 200)
+    assert [client.submit_form("/", "/logout").headers["location"] for _ in range(2)] == ["/", "/"]
     assert client.get("/jobs?state=dead").headers["location"] == "/login?next=%2Fjobs%3Fstate%3Ddead"
+
+
+@pytest.mark.quick
+def test_a_token_that_cannot_read_is_not_signed_in(sign_in: Callable[..., object]) -> None:
+    response = sign_in(Permission.ENQUEUE.value)
+    assert "needs a token with the permission read:work_item" in response.text
+    assert "set-cookie" not in response.headers
+
+
+def test_error_pages_have_the_navigation(client: DashboardClient, sign_in: Callable[..., object]) -> None:
+    sign_in("read:work_item", scope=ACME)
+    for path in (f"/jobs/{uuid4()}", "/?scope=globex", "/limits/add", "/nope"):
+        html = client.get(path, headers={"Accept": "text/html"}).text
+        assert ("card failure" in html, "Dead letters" in html, "Sign out" in html) == (True, True, True), path
 
 
 def test_sign_in_rejects_bad_token_and_open_redirect(client: DashboardClient, sign_in: Callable[..., object]) -> None:
@@ -224,8 +240,8 @@ def test_tenant_isolation(
     assert (denied.status_code, "<b>Scope:</b>" in denied.text) == (403, True)
     for text in ("globex", "secret", foreign.job_id, foreign.job_id.hex[:-1]):
         assert client.get(f"/find?q={text}").status_code == 404
-    assert client.submit_form("/", "/bulk/retry?scope=globex").status_code == 403
+    assert client.submit_form("/", "/bulk/retry?scope=globex&preview=1~~~1").status_code == 403
     unknown = uuid4()
     responses = [client.get(f"/jobs/{job_id}") for job_id in (foreign.job_id, unknown)]
     assert [response.status_code for response in responses] == [404, 404]
-    assert responses[0].text.replace(str(foreign.job_id), "") == responses[1].text.replace(str(unknown), "")
+    assert len({re.sub(rf"{foreign.job_id}|{unknown}|\w{{96}}", "", response.text) for response in responses}) == 1

@@ -69,6 +69,7 @@ def test_control_jobs_are_not_in_the_totals(client, queue, make_dead_job):
     )
 
 
+@pytest.mark.quick
 def test_a_backlog_does_not_hide_retries(client, queue, monkeypatch):
     monkeypatch.setattr("telha_queue.server.pages.overview._SAMPLED_JOBS", 4)
     for scope in (ACME, Scope.named("globex")):

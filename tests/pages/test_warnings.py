@@ -7,6 +7,7 @@ from telha_queue.server.tokens import Tokens
 from tests.pages.conftest import ACME
 
 
+@pytest.mark.quick
 def test_warnings_are_cached_and_clear_after_their_remedies(client, server, queue, directory, clock):
     text = client.text_of("/")
     assert "2 warnings: Open server · Retention is off" in text
@@ -19,7 +20,6 @@ def test_warnings_are_cached_and_clear_after_their_remedies(client, server, queu
     assert "warning" not in client.text_of("/")
 
 
-@pytest.mark.matrix
 def test_tenant_does_not_get_the_operators_cached_warnings(client, queue, directory, monkeypatch):
     monkeypatch.setattr(type(queue), "failure", "/srv/queue/000004.log: no space left")
     assert "/srv/queue" in client.text_of("/")

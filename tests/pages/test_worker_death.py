@@ -9,6 +9,8 @@ from telha_queue.errors import JobFailed
 from telha_queue.job import explained_error, has_error
 from telha_queue.render.describe import error_line
 
+pytestmark = pytest.mark.quick
+
 ACME = Scope.named("acme")
 NOTE = "the worker died (signal SIGSEGV)"
 STORED = "lease of w expired"

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from telha_queue import JobState, Queue, Scope
 from telha_queue.job import Exact
 from telha_queue.server.access import Permission
@@ -64,6 +66,7 @@ def test_tenant_sees_no_other_tenant(client: DashboardClient, queue: Queue, dire
     assert words & {"own", "private", "backup", "acme"} == {"own"}
 
 
+@pytest.mark.quick
 def test_run_times_and_full_limits_cover_only_a_tenants_own_jobs(client, queue, clock, directory) -> None:
     for scope, kind, secs in ((ACME, "<i>parse", 3), (GLOBEX, "mail", 1)):
         queue.enqueue(scope, kind)

@@ -21,7 +21,7 @@ def test_signal_and_retry_from_the_page(client, queue, clock):
     text, html = client.text_of(page), client.get(page).text
     assert "This workflow waits for signal approved, until" in text
     assert not re.search("until it is due|Due|Run now|Retry from", text)
-    form = dict(re.findall(r'<input [^>]*name="(key|name|value)"[^>]*value="([^"]*)"', html))
+    form = dict(re.findall(r'<input [^>]*name="(form_token|version|name|value)"[^>]*value="([^"]*)"', html))
     assert (form["name"], form["value"]) == ("approved", "true")
     assert client.submit_form(page, f"{page}/signal", name="approved", value="yes").status_code == 422
     [sent] = {client.submit_form(page, f"{page}/signal", **form).headers["location"] for _ in range(2)}
@@ -31,10 +31,10 @@ def test_signal_and_retry_from_the_page(client, queue, clock):
     assert "not consumed" not in client.text_of(page)
 
     text = client.text_of(f"/jobs/{run.finish().job_id}")
-    assert "Dead: not retryable; failed at step 5 (publish)" in text
+    assert "Dead: not retried automatically; failed at step 5 (publish)" in text
     assert "1 not consumed by a wait approved" in text
     assert text.count("Retry from here") == 5
-    assert client.submit_form(page, f"{page}/steps/1/retry").headers["location"] == page
+    assert client.submit_form(f"{page}/steps/1/retry", f"{page}/steps/1/retry").headers["location"] == page
     assert client.text_of(page).count("discarded") == 5
     run.publish_error = None
     assert (run.finish().job.state, run.calls) == (JobState.COMPLETED, ["split", "publish"] * 2)
@@ -54,6 +54,7 @@ def test_bars_are_proportional_and_long_waits_are_shortened(client, queue, clock
     ]
 
 
+@pytest.mark.quick
 def test_overlapping_steps_are_drawn_side_by_side(client, queue, clock):
     async def flow_function(flow):
         has_ended = asyncio.Event()
@@ -75,27 +76,26 @@ def test_overlapping_steps_are_drawn_side_by_side(client, queue, clock):
     assert [(float(start), float(end)) for start, end in bars] == [(0, 12.5), (12.5, 25), (0, 50), (50, 100)]
 
 
-@pytest.mark.matrix
 def test_children_and_parent_link_to_each_other(client, queue, clock):
     run = Ingest(queue, clock, pages=202)
     run.bad_pages = {150}
     page = f"/jobs/{run.run().job_id}"
-    assert "1 dead, 199 completed at positions 0 to 199 of 202" in client.text_of(page)
+    queue.enqueue(ACME, "unrelated")
+    assert "1 dead 201 completed of 202" in client.text_of(page)
     child = client.link(page, "embed")
     assert "page 150 is blank" in client.text_of(child)
     assert client.link(child, str(run.job_id)) == page
-    assert "11\N{EN DASH}20 of 200" in client.text_of(client.link(page, "More children"))
-    assert "2 completed at positions 200 to 201" in client.text_of(client.link(page, "Next positions"))
-    assert client.job_ids(client.link(page, "Dead jobs of this kind")) == [child.rpartition("/")[2]]
+    assert len(client.job_ids(client.link(page, "List all children"))) == 50
+    assert client.job_ids(client.link(page, "1 dead")) == [child.rpartition("/")[2]]
+    assert client.job_ids(client.link(client.link(page, "1 dead"), "Ready")) == []
     run.bad_pages = set()
     queue.retry(ACME, run.job_id)
     assert "Children of" not in client.text_of(f"/jobs/{run.run().job_id}")
-    assert "Children of step 2 200 completed" in client.text_of(client.link(page, "202 children"))
-    for query in ("gather=9", "gather=-1", "gather=2&children_from=-1", f"gather=2&children_from={10**17}"):
+    assert "Children of step 2 (embed) 202 completed" in client.text_of(client.link(page, "202 children"))
+    for query in ("gather=9", "gather=-1"):
         assert client.get(f"{page}?{query}").status_code == 200
 
 
-@pytest.mark.matrix
 def test_steps_are_paged_and_values_truncated(client, queue):
     value = b'"%s"' % (b"x" * 100_000)
     page = f"/jobs/{long_workflow(queue, 60, value).job_id}"
@@ -116,7 +116,6 @@ def test_texts_are_escaped(client, queue):
     assert "\x1b" not in html
 
 
-@pytest.mark.matrix
 def test_controls_follow_the_token(client, queue, clock, directory):
     run = Ingest(queue, clock).finish()
     page, tokens = f"/jobs/{run.job_id}", Tokens(directory)
@@ -148,7 +147,7 @@ def test_dead_workflow_offers_a_retry_from_its_defer(client, queue):
     run.retry()
     assert run.run().state is JobState.DEAD
     assert "Retry from step 2" in client.text_of(page)
-    client.submit_form(page, f"{page}/steps/2/retry")
+    client.submit_form(f"{page}/steps/2/retry", f"{page}/steps/2/retry")
     assert (run.result(), calls) == ("pay", ["reserve", "pay", "pay"])
 
 

@@ -18,6 +18,8 @@ from telha_queue.server.throughput import ThroughputCounter
 from tests.server.conftest import ACME, GLOBEX
 from tests.server.test_permissions import LEASE_CALLS, session_of, transact
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def leased_job(queue: Queue) -> JobRecord:

@@ -52,7 +52,7 @@ def pod_url(server: Server) -> str:
     return server.listeners[-1].address.replace("0.0.0.0", "127.0.0.2")
 
 
-@pytest.mark.matrix(keep=["0.0.0.0:0"])
+@pytest.mark.quick
 @pytest.mark.parametrize("address", ["0.0.0.0:0", "127.0.0.1:0", "unix:http.sock"])
 @pytest.mark.linux(tool="127.0.0.2")
 def test_stays_closed_without_tokens(serve, http_client, tokens, make_token, directory, address):
@@ -70,7 +70,6 @@ def test_stays_closed_without_tokens(serve, http_client, tokens, make_token, dir
     assert holder.get("/metrics").status_code == 401
 
 
-@pytest.mark.matrix
 def test_outage_does_not_tell_a_stranger_where_the_database_is(http_client, caplog):
     with servers.Server() as database, connect(database.dsn) as queue:
         Tokens(queue).create("ann", None, [Permission.READ])
@@ -104,7 +103,6 @@ def test_start_requires_a_valid_token(jobs, serve, tokens, make_token, directory
     assert_refused("create")
 
 
-@pytest.mark.matrix
 def test_certificate_is_for_grpc_only(serve, make_token, certificate):
     make_token("ann")
     for settings, message in (
@@ -120,7 +118,6 @@ def test_certificate_is_for_grpc_only(serve, make_token, certificate):
     assert server.listeners[-1].address.startswith("http://")
 
 
-@pytest.mark.matrix
 @pytest.mark.linux(tool="127.0.0.2")
 def test_cookie_is_secure_except_on_a_forwarded_port(serve, make_token):
     token, server = make_token("ann"), serve(http="0.0.0.0:0", grpc=None, behind_proxy=True, hosts=(NAME,))
@@ -158,7 +155,6 @@ def browser(serve, make_token, ca, certificate, tmpfs_path):
             nginx.kill()
 
 
-@pytest.mark.matrix
 @pytest.mark.linux(tool="127.0.0.2")
 def test_dashboard_through_nginx(jobs, browser, make_token):
     origin = browser.headers["Origin"] = f"https://{NAME}:8443"

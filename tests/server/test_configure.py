@@ -6,13 +6,14 @@ import pytest
 
 from telha_queue import connect, connect_async
 from telha_queue.engines.rules import settings as rules
-from telha_queue.errors import ConfigError, PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import ConfigError, PermissionDenied
 from telha_queue.reports import Setting
 from telha_queue.server.access import Permission
-from telha_queue.server.grpc import dispatcher
 from telha_queue.wire import messages
 from tests.server.conftest import ACME
 from tests.server.test_limits import address as address
+
+pytestmark = pytest.mark.quick
 
 
 def test_a_connected_worker_follows_an_administrator(jobs, address, make_token, monkeypatch):
@@ -51,13 +52,3 @@ def test_a_malformed_value_is_rejected(address):
             request = messages.ConfigureRequest(settings=[{"name": "max_attempts", "value": value}])
             with pytest.raises(ConfigError, match="max_attempts"):
                 client._engine.transport.call("Configure", request)
-
-
-def test_an_older_server_refuses_only_the_new_calls(jobs, address, monkeypatch):
-    monkeypatch.setattr(dispatcher, "FEATURES", [])
-    monkeypatch.setattr(rules, "REFRESH_SECS", 0)
-    jobs.enqueue(ACME, "mail")
-    with connect(address) as client:
-        assert client.lease_next(ACME, worker_id="w") is not None
-        with pytest.raises(UnsupportedByEngine, match="does not support stored settings; upgrade it"):
-            client.configure(max_attempts=9)

@@ -8,6 +8,8 @@ import pytest
 
 from telha_queue.server.sockets import connection_limit
 
+pytestmark = pytest.mark.quick
+
 UNLIMITED = resource.RLIM_INFINITY
 
 

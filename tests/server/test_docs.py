@@ -1,4 +1,4 @@
-"""The tables and example requests in docs/guides/server.md and docs/reference/http.md match the code."""
+"""The tables and example requests in the pages on the server and its HTTP API match the code."""
 
 from __future__ import annotations
 
@@ -8,6 +8,8 @@ import shlex
 from collections.abc import Callable
 from typing import Any
 from uuid import uuid4
+
+import pytest
 
 from telha_queue import Queue
 from telha_queue.server import ServerSettings
@@ -23,6 +25,7 @@ JOB_ID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}")
 JSON_FIELD = re.compile(r'"(\w+)": (null|true|false|\d+|"[^"]*")')
 BODIES = {
     "enqueue": [],
+    "erase": {"scope": "acme", "confirm": "acme"},
     "retry": {},
     "cancel": {},
     "archive": {},
@@ -38,21 +41,24 @@ BODIES = {
 """Request bodies by route suffix. Other POST routes are sent a kind."""
 
 
+@pytest.mark.quick
 def test_permission_table() -> None:
     assert [quoted(row["permission"]) for row in table(page("docs/guides/server.md"), "permission")] == [
         [permission.value] for permission in Permission
     ]
 
 
+@pytest.mark.quick
 def test_mcp_tool_table() -> None:
     documented = {
-        quoted(row["tool"])[0]: quoted(row["permission"])[0] for row in table(page("docs/guides/server.md"), "tool")
+        quoted(row["tool"])[0]: quoted(row["permission"])[0] for row in table(page("docs/reference/server.md"), "tool")
     }
     assert documented == {name: tool.permission for name, tool in TOOLS.items()}
 
 
+@pytest.mark.quick
 def test_settings_table() -> None:
-    for row in table(page("docs/guides/server.md"), "setting"):
+    for row in table(page("docs/reference/server.md"), "setting"):
         assert getattr(ServerSettings(), quoted(row["setting"])[0]) == int(row["default"])
 
 
@@ -86,14 +92,15 @@ def test_error_table() -> None:
     assert documented == {name: code for name, code in known.items() if name != "LeaseConflict"}
 
 
-def test_curl_examples(jobs: Queue, http_client: HttpClientFactory) -> None:
+def test_curl_examples(jobs: Queue, http_client: HttpClientFactory, make_token: Callable[..., str]) -> None:
+    auth = f"Authorization: Bearer {make_token('operator', permissions=[Permission.ADMIN])}"
     jobs.enqueue(ACME, "ingest:md", b"q3.md")
     lease = jobs.lease_next(ACME, worker_id="w")
     assert lease is not None
     jobs.fail(lease, "no such file: q3.md", retryable=False)
     count = 0
     for command, printed in commands(HTTP):
-        args = iter(shlex.split(JOB_ID.sub(str(lease.job_id), command.replace(BASE_URL, ""))))
+        args = iter(shlex.split(JOB_ID.sub(str(lease.job_id), command.replace(BASE_URL, "").replace("$AUTH", auth))))
         assert next(args) == "curl"
         request: dict[str, Any] = {"method": "GET", "headers": {}}
         for arg in args:

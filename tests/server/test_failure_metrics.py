@@ -66,7 +66,6 @@ def test_deaths_outlast_purges_retries_and_restarts(jobs, clock, http_client, se
     assert scrape(client).by("kind", AGE).keys() == {"kept"}
 
 
-@pytest.mark.matrix
 def test_a_page_of_cancellations_does_not_hide_a_death(jobs, clock, http_client):
     kill(jobs, ACME, "mail")
     clock.advance(secs=1)
@@ -74,6 +73,7 @@ def test_a_page_of_cancellations_does_not_hide_a_death(jobs, clock, http_client)
     assert scrape(http_client()).by("kind", AGE).keys() == {"mail"}
 
 
+@pytest.mark.quick
 def test_failed_read_keeps_the_disk_metrics(directory, http_client, monkeypatch):
     def counts_by_kind(*_):
         raise CorruptionError("bad block")
@@ -85,7 +85,6 @@ def test_failed_read_keeps_the_disk_metrics(directory, http_client, monkeypatch)
     assert (scraped.value("storage_failed"), scraped.value("disk_total_bytes")) == (1, shutil.disk_usage(directory)[0])
 
 
-@pytest.mark.matrix
 def test_full_disk(tmp_path, scraper):
     if not can_mount():
         pytest.skip("mounting a tmpfs requires root")
@@ -108,7 +107,6 @@ def test_full_disk(tmp_path, scraper):
         assert scrape(client).value("storage_failed") == 0
 
 
-@pytest.mark.matrix
 def test_postgres_outage(scraper):
     with servers.Server() as database, connect(database.dsn) as queue, scraper(queue) as client:
         kill(queue, ACME, "mail")
@@ -123,7 +121,6 @@ def test_postgres_outage(scraper):
         assert client.get("/metrics", headers={"Authorization": "Bearer wrong"}).status_code == 401
 
 
-@pytest.mark.matrix
 def test_postgres_that_does_not_answer(postgres_url, scraper, monkeypatch):
     has_answered = threading.Event()
     with connect(postgres_url) as queue, scraper(queue) as client:
@@ -133,7 +130,6 @@ def test_postgres_that_does_not_answer(postgres_url, scraper, monkeypatch):
         has_answered.set()
 
 
-@pytest.mark.matrix
 def test_full_postgres_disk(scraper):
     with (
         server_with_small_disk("base") as (database, ballast),

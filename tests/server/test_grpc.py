@@ -105,6 +105,7 @@ def test_invalid_token_rejected(rpc: Rpc) -> None:
     assert (code, type(error)) == (grpc.StatusCode.UNAUTHENTICATED, Unauthenticated)
 
 
+@pytest.mark.quick
 def test_retried_call_runs_once(rpc: Rpc, jobs: Queue) -> None:
     def enqueue(*extra_metadata: tuple[str, str]) -> bytes:
         return rpc(
@@ -117,6 +118,7 @@ def test_retried_call_runs_once(rpc: Rpc, jobs: Queue) -> None:
     assert len(jobs.list(ACME)) == 1
 
 
+@pytest.mark.quick
 def test_retry_on_different_server_reports_unknown_outcome(rpc: Rpc, jobs: Queue) -> None:
     repeated = headers.repeated("another", 1)
     code, error = rpc_error(
@@ -133,3 +135,10 @@ def test_health_check_reports_serving(channel: grpc.Channel) -> None:
 def test_search_by_text(rpc: Rpc, jobs: Queue) -> None:
     wanted, _ = (jobs.enqueue(ACME, "mail", payload) for payload in (b"to Ann", b"to Bob"))
     assert [job.job_id for job in rpc("Search", text="ANN").jobs.jobs] == [wanted.job_id.bytes]
+
+
+def test_list_reads_prefixes_as_prefixes(rpc: Rpc, jobs: Queue) -> None:
+    for kind in ("mail", "mailbox"):
+        jobs.enqueue(ACME, kind)
+    for kinds, count in (messages.Kinds(prefixes=["mail"]), 2), (messages.Kinds(exact=["mail"]), 1):
+        assert len(rpc("List", kinds=kinds, limit=10).jobs) == count

@@ -21,6 +21,8 @@ from telha_queue.testing import memory_queue
 from telha_queue.wire.messages import CALLS
 from tests.polling import TIMEOUT_SECS
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def served(tmp_path, monkeypatch):

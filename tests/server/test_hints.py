@@ -15,12 +15,13 @@ from tests.output_rows import store_output
 from tests.polling import TIMEOUT_SECS, wait_until
 from tests.server.conftest import ACME, GLOBEX
 
+pytestmark = pytest.mark.quick
+
 
 def data_of(response):
     return (line.removeprefix("data: ") for line in response.iter_lines() if line.startswith("data: "))
 
 
-@pytest.mark.matrix(keep=["directory"])
 @pytest.mark.parametrize("engine", ["directory", "postgresql"])
 def test_stream_sends_the_first_item_without_a_timer(request, engine, http_client, directory, tmp_path, monkeypatch):
     stop_timers(monkeypatch.setattr)

@@ -77,11 +77,12 @@ def test_pagination_survives_state_changes(jobs: Queue, http_client: HttpClientF
     assert seen == ids
 
 
+@pytest.mark.quick
 def test_list_filters_by_scope_and_kind(jobs: Queue, http_client: HttpClientFactory) -> None:
     for scope in (ACME, GLOBEX):
-        for kind in ("ingest:pdf", "ingest:md", "mail"):
+        for kind in ("ingest:pdf", "ingest", "mail", "mailbox"):
             jobs.enqueue(scope, kind)
-    found = http_client().get(ITEMS, params=[("scope", "acme"), ("kind", "ingest:p"), ("kind", "mail")]).json()["items"]
+    found = http_client().get(ITEMS, params=[("scope", "acme"), ("kind", "ingest:"), ("kind", "mail")]).json()["items"]
     assert [(item["scope_name"], item["kind"]) for item in found] == [("acme", "ingest:pdf"), ("acme", "mail")]
 
 
@@ -149,6 +150,7 @@ def test_wrong_content_type_error_names_header(jobs: Queue, http_client: HttpCli
     assert jobs.list() == []
 
 
+@pytest.mark.quick
 def test_result_returned_verbatim(jobs: Queue, http_client: HttpClientFactory) -> None:
     for result in (b"\0<script>", b"", None):
         jobs.enqueue(ACME, "x")
@@ -194,10 +196,11 @@ def test_pause_and_resume(jobs: Queue, http_client: HttpClientFactory) -> None:
     assert http_client().post("/v1/pause", json={}).status_code == 422
 
 
+@pytest.mark.quick
 def test_pause_warns_if_it_matches_nothing(jobs, http_client):
     jobs.enqueue(ACME, "ingest:pdf")
     assert "warning" not in http_client().post("/v1/pause", json={"kind": "ingest:pdf"}).json()
-    response = http_client().post("/v1/pause", json={"kind": "ingest:"}).json()
+    response = http_client().post("/v1/pause", json={"kind": "ingest"}).json()
     assert "did you mean ingest:pdf?" in response["warning"]
     assert len(response["paused"]) == len(jobs.paused()) == 2
 
@@ -205,9 +208,9 @@ def test_pause_warns_if_it_matches_nothing(jobs, http_client):
 def test_pause_warning_reveals_only_readable_jobs(jobs, http_client, make_token):
     jobs.enqueue(ACME, "ingest:pdf")
     tenant = http_client(make_token("tenant", GLOBEX, permissions=[Permission.READ, Permission.WRITE]))
-    assert "pdf" not in tenant.post("/v1/pause", json={"kind": "ingest:"}).json()["warning"]
+    assert "pdf" not in tenant.post("/v1/pause", json={"kind": "ingest"}).json()["warning"]
     writer = http_client(make_token("writer", ACME, permissions=[Permission.WRITE]))
-    assert writer.post("/v1/pause", json={"kind": "ingest:"}).json() == {"paused": []}
+    assert writer.post("/v1/pause", json={"kind": "ingest"}).json() == {"paused": []}
     assert {pause.scope for pause in jobs.paused()} == {ACME, GLOBEX}
 
 
@@ -234,8 +237,21 @@ def test_health_and_metrics_endpoints(jobs: Queue, http_client: HttpClientFactor
     assert "telha_queue_ended_total" in text
 
 
+@pytest.mark.quick
 def test_models_match_rendered_fields(jobs: Queue) -> None:
     job = jobs.enqueue(ACME, "x")
     assert list(describe.as_json(job, ACME)) == list(WorkItem.model_fields)
     assert set(describe.as_json(job, ACME, b"")) == set(WholeWorkItem.model_fields) - {"parent_id", "celery_task"}
     assert list(job.events[0]._fields) == list(Event.model_fields)
+
+
+def test_ready_count_selects_exact_kinds(jobs, http_client):
+    for kind in ("mail", "mailbox", "sync:crm"):
+        jobs.enqueue(ACME, kind)
+    assert http_client().get("/v1/ready?kind=mail&kind=sync:").json()["kinds"] == {"mail": 1, "sync:crm": 1}
+
+
+def test_repeated_parameter_is_refused(jobs, http_client):
+    for url in (f"{ITEMS}?header=a=1&header=b=2", "/v1/counts?scope=acme&scope=globex", "/bulk/cancel?kind=a&kind=b"):
+        response = http_client().get(url)
+        assert (response.status_code, "is given 2 times" in response.text) == (422, True), url

@@ -53,6 +53,7 @@ def test_confirmation_excludes_jobs_that_died_after_the_preview(jobs, http_clien
     assert ids_in(jobs, JobState.DEAD) == later
 
 
+@pytest.mark.quick
 def test_confirmation_excludes_jobs_enqueued_after_the_preview(jobs, http_client, clock):
     for _ in range(2):
         jobs.enqueue(ACME, "x")

@@ -103,6 +103,7 @@ def test_incomplete_request_does_not_run(jobs, serve, dial, framing, body):
     assert jobs.get(ACME, job.job_id).state == JobState.PENDING
 
 
+@pytest.mark.quick
 def test_whole_request_runs_if_its_client_leaves_during_authentication(jobs, serve, dial, may_authenticate):
     connection = dial(server := serve())
     connection.sendall(head(f"POST {ITEMS}", f"Content-Length: {len(MAIL_JOB)}") + MAIL_JOB)
@@ -142,6 +143,7 @@ def test_connection_is_freed_after_a_reset(serve, dial, dial_tls, certificate, u
     wait_until(is_freed)
 
 
+@pytest.mark.quick
 def test_shutdown_while_a_tls_client_stays_after_a_bad_chunk(serve, dial_tls, certificate, caplog):
     with dial_tls(server := serve(tls_cert=certificate)) as connection:
         connection.sendall(head(f"POST {ITEMS}", CHUNKED, FORBIDDEN_HOST))
@@ -153,6 +155,7 @@ def test_shutdown_while_a_tls_client_stays_after_a_bad_chunk(serve, dial_tls, ce
     assert logged_errors(caplog) == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("data", [BAD_REQUEST, head(f"POST {ITEMS}", CHUNKED) + BAD_CHUNK])
 @pytest.mark.usefixtures("any_system")
 def test_400_disconnects_a_tls_client(serve, dial_tls, certificate, data):

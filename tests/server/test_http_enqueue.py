@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from unittest.mock import Mock
 from uuid import UUID, uuid4
 
 from telha_queue import Unique
@@ -12,13 +13,15 @@ from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.errors import StorageError
 from telha_queue.server.access import Permission
 from telha_queue.server.http.models import NewWorkItem
+from telha_queue.server.session import Session
+from telha_queue.tasks.codecs import job_fields
 from telha_queue.worker import JSON, Worker, task
-from telha_queue.worker.codecs import job_fields
 from tests.conftest import TIMEOUT_SECS
 from tests.server.conftest import ACME, GLOBEX
 from tests.server.test_http import ITEMS
 
 BULK = "/v1/bulk/enqueue"
+PARTIAL = f"{BULK}?atomic=false"
 
 
 def post(client, path, body):
@@ -67,6 +70,18 @@ def test_exported_line_can_be_posted(jobs, http_client, clock):
         assert (response.status_code, next(iter(fields)) in response.text) == (422, True)
 
 
+def test_exported_job_that_has_finished_is_refused(jobs, http_client, clock):
+    client = http_client()
+    jobs.enqueue(ACME, "charge")
+    completed = jobs.complete(jobs.lease_next(ACME, worker_id="w"), result=b"x" * 20_000)
+    dead = jobs.cancel(ACME, jobs.enqueue(ACME, "ship").job_id)
+    lines = [json.loads(job_lines.format_line(job, clock())) for job in (completed, dead)]
+    retried = json.loads(job_lines.format_line(dead, clock(), retries=True))
+    foreign = {"kind": "x", "source": {"state": "completed"}}
+    assert "would run again" in post(client, ITEMS, lines[0]).text
+    assert statuses_of(post(client, PARTIAL, [*lines, retried, foreign])) == [422, 422, 201, 201]
+
+
 def test_json_payload_runs_in_a_json_task(jobs, http_client):
     @task("greet", codec=JSON, keeps_result=True)
     def greet(job, name: str, times: int) -> str:
@@ -76,6 +91,33 @@ def test_json_payload_runs_in_a_json_task(jobs, http_client):
     job_id = UUID(http_client().post(ITEMS, json=body).json()["job_id"])
     with Worker(jobs, tasks=[greet]):
         assert json.loads(jobs.wait(ACME, job_id, TIMEOUT_SECS).result) == "ZoëZoë"
+
+
+def test_list_is_stored_whole_or_not_at_all(jobs, http_client):
+    jobs.set_limit("full", kinds="limited", waiting=1)
+    held = [jobs.enqueue(ACME, "limited", idempotency_key="k")]
+    client, good = http_client(), [{"kind": "a", "scope": name} for name in ("globex", "acme", "globex")]
+    for fields, status, message in [
+        ({"colour": "red"}, 422, "item 3: unknown field 'colour'"),
+        ({"kind": "x\n"}, 422, "item 3: kind "),
+        ({"idempotency_key": "k"}, 409, ""),
+        ({"depends_on": [str(uuid4())]}, 404, ""),
+        ({"kind": "limited"}, 429, ""),
+    ]:
+        response = client.post(BULK, json=[*good, {"kind": "x", "scope": "acme"} | fields])
+        assert (response.status_code, jobs.list()) == (status, held)
+        assert response.json()["message"].startswith(message)
+    response = client.post(BULK, json=[*good, {"kind": "limited", "scope": "acme", "idempotency_key": "k"}])
+    assert statuses_of(response) == [201, 201, 201, 200]
+    assert [each["job"]["scope_name"] for each in response.json()["outcomes"]] == ["globex", "acme", "globex", "acme"]
+
+
+def test_only_a_write_that_changed_nothing_invites_a_retry(http_client, monkeypatch):
+    client = http_client()
+    for outcome, expected in ("none", (503, "1")), ("unknown", (500, None)):
+        monkeypatch.setattr(Session, "enqueue", Mock(side_effect=StorageError("disk failed", outcome=outcome)))
+        response = client.post(ITEMS, json={"kind": "x"})
+        assert (response.status_code, response.headers.get("retry-after")) == expected
 
 
 def test_bad_items_are_reported_by_index_and_harm_no_other(jobs, http_client):
@@ -99,7 +141,7 @@ def test_bad_items_are_reported_by_index_and_harm_no_other(jobs, http_client):
         ({"kind": "limited"}, 429),
         ({"kind": "c", "scope": "acme"}, 201),
     ]
-    response = post(http_client(), BULK, [item for item, _ in cases])
+    response = post(http_client(), PARTIAL, [item for item, _ in cases])
     assert statuses_of(response) == [status for _, status in cases]
     result = response.json()
     assert (result["created"], result["existing"], result["failed"]) == (4, 1, 12)
@@ -121,7 +163,8 @@ def test_list_larger_than_one_write(jobs, serve, http_client):
     size_bytes = jobs.config.max_payload_bytes
     items = [{"kind": "x", "payload": "y" * size_bytes}] * (MAX_BATCH_BYTES // size_bytes + 1)
     client = http_client(server=serve(max_message_bytes=2 * MAX_BATCH_BYTES))
-    assert statuses_of(client.post(BULK, json=items)) == [201] * len(items)
+    assert (client.post(BULK, json=items).status_code, jobs.list()) == (413, [])
+    assert statuses_of(client.post(PARTIAL, json=items)) == [201] * len(items)
 
 
 def test_failed_write_does_not_hide_stored_jobs(jobs, http_client, monkeypatch):
@@ -132,8 +175,8 @@ def test_failed_write_does_not_hide_stored_jobs(jobs, http_client, monkeypatch):
 
     enqueue_valid = queue_module._enqueue_valid
     monkeypatch.setattr(queue_module, "_enqueue_valid", fail_for_globex)
-    response = http_client().post(BULK, json=[{"kind": "x", "scope": name} for name in ("acme", "globex", "acme")])
-    assert statuses_of(response) == [201, 503, 201]
+    response = http_client().post(PARTIAL, json=[{"kind": "x", "scope": name} for name in ("acme", "globex", "acme")])
+    assert statuses_of(response) == [201, 500, 201]
     assert response.json()["outcomes"][1]["error"]["outcome"] == "unknown"
 
 
@@ -141,7 +184,8 @@ def test_tenant_enqueues_only_into_its_own_scope(jobs, http_client, make_token):
     foreign = jobs.enqueue(ACME, "x", idempotency_key="k")
     client = http_client(make_token("tenant", GLOBEX, permissions=[Permission.ENQUEUE]))
     extras = {}, {"scope": "acme"}, {"scope": "system"}, {"idempotency_key": "d", "depends_on": [str(foreign.job_id)]}
-    response = client.post(BULK, json=[{"kind": "x", "idempotency_key": "k"} | extra for extra in extras])
+    response = client.post(PARTIAL, json=[{"kind": "x", "idempotency_key": "k"} | extra for extra in extras])
+    assert client.post(BULK, json=[{"kind": "x"}, {"kind": "x", "scope": "acme"}]).status_code == 403
     assert statuses_of(response) == [201, 403, 403, 404]
     assert (jobs.list(ACME), len(jobs.list())) == ([foreign], 2)
     assert http_client().post(BULK, json=[]).status_code == 401

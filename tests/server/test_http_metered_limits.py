@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import pytest
+
 from telha_queue.job import UNTIL_LEASED
 from telha_queue.server.access import Permission
 from tests.metered_workload import ACME, GLOBEX, metered_workload
+
+pytestmark = pytest.mark.quick
 
 
 def test_limits_overrides_and_cooldowns(jobs, clock, http_client, make_token):

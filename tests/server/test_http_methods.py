@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.server.conftest import HttpClientFactory
+
+pytestmark = pytest.mark.quick
 
 ALLOWED = {
     "/v1/work-items": "GET, HEAD, POST, OPTIONS",

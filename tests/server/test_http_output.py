@@ -55,6 +55,17 @@ def test_follows_and_resumes(jobs, job, url, http_client, make_token):
     assert [*events_of(client.get(f"{url}?after=1", headers={"Last-Event-ID": "2"}))] == rest
 
 
+def test_discarded_items_end_the_stream_with_the_position_to_resume_from(jobs, job, url, http_client):
+    store_output(jobs, job, 1, b'"a"')
+    store_output(jobs, job, 8, b'"h"')
+    jobs.complete(job)
+    client = http_client()
+    first, (position, event, error) = events_of(client.get(url))
+    assert (first, position, event) == (("1", "item", "a"), "7", "error")
+    assert "positions 2 to 7" in error["message"]
+    assert next(events_of(client.get(url, headers={"Last-Event-ID": position}))) == ("8", "item", "h")
+
+
 def test_forged_rows_stay_text_or_end_the_stream(jobs, job, url, http_client):
     invalid = [b"1\revent: end", b"[" * 100_000, b"NaN", b'"\xff"', b""]
     store_output(jobs, job, 6, '[\r"\u2028"]'.encode(), *invalid)
@@ -66,6 +77,7 @@ def test_forged_rows_stay_text_or_end_the_stream(jobs, job, url, http_client):
     assert [*events_of(http_client().get(url))][-1][2]["error"] == "CorruptRecord"
 
 
+@pytest.mark.quick
 def test_idle_stream_is_kept_alive_until_its_token_is_revoked(url, http_client, make_token, tokens, monkeypatch):
     monkeypatch.setattr("telha_queue.server.http.output.KEEPALIVE_SECS", 0)
     with http_client(make_token("ada", ACME)).stream("GET", url) as response:
@@ -75,7 +87,6 @@ def test_idle_stream_is_kept_alive_until_its_token_is_revoked(url, http_client, 
         assert "Unauthenticated" in [*lines][-1]
 
 
-@pytest.mark.matrix
 def test_streams_share_threads_and_leave_room_for_other_tokens(url, serve, http_client, make_token):
     server = serve(max_connections=256)
     ada, bob = (http_client(make_token(name), server=server) for name in ("ada", "bob"))
@@ -87,7 +98,6 @@ def test_streams_share_threads_and_leave_room_for_other_tokens(url, serve, http_
     wait_until(lambda: ada.head(url).status_code == 200)
 
 
-@pytest.mark.matrix
 def test_stalled_client_does_not_delay_shutdown(jobs, job, url, serve, dial):
     store_output(jobs, job, 1, b'"%b"' % (b"x" * 10**6))
     server = serve(http="unix:http.sock", grace_secs=3600, idle_secs=3600)
@@ -100,7 +110,6 @@ def test_stalled_client_does_not_delay_shutdown(jobs, job, url, serve, dial):
     assert not closing.is_alive()
 
 
-@pytest.mark.matrix
 def test_reader_keeps_one_large_row(jobs, job):
     for row in range(1, 9):
         store_output(jobs, job, row * 300_000, *[b"10"] * 300_000)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta, timezone
 
+import pytest
+
 from telha_queue import JobSpec, connect
 from telha_queue.search import MAX_SCANNED_JOBS
 from telha_queue.server import Server, ServerSettings
@@ -22,6 +24,7 @@ def ids_of(client, path=ITEMS, **params):
         params["after"] = page["next"]
 
 
+@pytest.mark.quick
 def test_newest_first_by_end_time(jobs, http_client, clock):
     for _ in range(5):
         clock.advance(1)
@@ -56,7 +59,7 @@ def test_search_by_each_field(jobs, http_client, clock):
     jobs.enqueue(ACME, "mail:send", headers={"trace": "a=1"}, idempotency_key="order 7", group="eu")
     wanted = str(jobs.fail(jobs.lease_next(ACME, worker_id="host-b:1"), "timeout after 31 s", retryable=False).job_id)
     client = http_client()
-    cause = client.get(ITEMS, params={"kind": "mail"}).json()["items"][0]["cause"]
+    cause = client.get(ITEMS, params={"kind": "mail:"}).json()["items"][0]["cause"]
     assert cause == "timeout after … s"
     for params in (
         {"id_prefix": wanted.upper()[:18]},

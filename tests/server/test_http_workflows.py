@@ -13,6 +13,7 @@ from tests.sample_agent import conversation, hostile_agent, store_agent
 from tests.sample_workflow import Ingest, hostile_workflow
 from tests.server.conftest import ACME, GLOBEX
 from tests.server.test_mcp import call_tools
+from tests.workflows.test_trees import Pages, dead_page, tree
 
 READ, WRITE, ENQUEUE = Permission.READ, Permission.WRITE, Permission.ENQUEUE
 APPROVAL = {"name": "approved"}
@@ -53,6 +54,30 @@ def test_tenant_inspects_signals_and_retries_a_workflow(jobs, clock, http_client
     assert http.post(f"{url}/signals", json=APPROVAL).status_code == 409
 
 
+@pytest.mark.quick
+def test_tenant_sees_and_repairs_a_tree(jobs, http_client, make_token):
+    (run := tree(jobs, pages := Pages(1, 11))).run()
+    http = http_client(make_token("ops", ACME, permissions=[READ, WRITE]))
+    counts = http.get(f"/v1/work-items/{run.job_id}/counts?step=documents").json()
+    assert workflows.WorkflowCounts.model_validate(counts).model_dump() == counts
+    assert (counts["dead"], counts["total"]) == (2, 2)
+    documents = http.get(f"/v1/work-items?parent={run.job_id}&step=1&state=dead").json()["items"]
+    assert http.get("/v1/work-items?parent=nonsense").status_code == 422
+    pages.broken.clear()
+    for document, expected in zip(documents, [{"retried": 1, "dead_children": 1}, {"retried": 2}], strict=True):
+        body = {"filter": {"parent": document["job_id"]}}
+        preview = http.post("/v1/bulk/retry", json=body | {"dry_run": True}).json()
+        report = http.post("/v1/bulk/retry", json=body | {"preview": preview["preview"]}).json()
+        assert (report["done"], preview["workflows"], report["workflows"]) == (1, expected, expected)
+    assert run.result() == 36
+
+
+def test_only_a_worker_may_exceed_a_waiting_limit(jobs, http_client, make_token):
+    http = http_client(make_token("producer", ACME, permissions=[ENQUEUE, WRITE]))
+    response = http.post("/v1/work-items", json={"kind": "page", "headers": {"telha-admitted": "1"}})
+    assert (response.status_code, "only a worker" in response.text) == (403, True)
+
+
 def test_another_tenant_learns_and_changes_nothing(jobs, clock, http_client, make_token):
     run = Ingest(jobs, clock).finish()
     http = http_client(make_token("other", GLOBEX, permissions=[READ, WRITE, ENQUEUE]))
@@ -60,7 +85,8 @@ def test_another_tenant_learns_and_changes_nothing(jobs, clock, http_client, mak
     for job_id in (run.job_id, uuid4()):
         url = f"/v1/work-items/{job_id}"
         responses = [http.get(f"{url}/steps{path}") for path in ("", "/1/value", "/2/children")]
-        responses.append(http.post(f"{url}/steps/1/retry"))
+        responses += [http.post(f"{url}/steps/1/retry"), http.get(f"{url}/counts")]
+        assert http.get(f"/v1/work-items?parent={job_id}").json()["items"] == []
         responses += [http.post(f"{url}/signals", json=APPROVAL | to) for to in ({}, {"scope": "globex"})]
         assert {response.status_code for response in responses} == {404}
         assert http.post(f"{url}/signals", json=APPROVAL | {"scope": "acme"}).status_code == 403
@@ -91,7 +117,6 @@ def test_tokens_with_few_rights(jobs, clock, http_client, make_token):
     assert [(each["name"], each["value_preview"]) for each in signals] == [("producer", "true"), ("scoped", "true")]
 
 
-@pytest.mark.matrix
 def test_invalid_signal_is_rejected(jobs, clock, http_client):
     run, http = Ingest(jobs, clock), http_client()
     values = ("null", "NaN", '{"a": [1e999]}', "[" * 5000 + "]" * 5000)
@@ -104,7 +129,6 @@ def test_invalid_signal_is_rejected(jobs, clock, http_client):
     assert jobs.counts(ACME)[JobState.PENDING] == 1
 
 
-@pytest.mark.matrix
 def test_malformed_rows_over_http_and_mcp(jobs, http_client, serve):
     job, server = hostile_workflow(jobs), serve()
     assert len(http_client(server=server).get(f"/v1/work-items/{job.job_id}/steps").json()["steps"]) == 5
@@ -127,3 +151,14 @@ def test_steps_describe_an_agent(jobs, http_client, make_token):
         "completed",
         {"outcome": "rejected", "text": "order 8 is not yours"},
     )
+
+
+@pytest.mark.parametrize("permissions", [[READ, WRITE], [WRITE]], ids=["reader", "only a writer"])
+def test_retry_by_id_reports_the_workflows_above(jobs, http_client, make_token, permissions):
+    (run := tree(jobs, pages := Pages(1, 11))).run()
+    pages.broken.clear()
+    http = http_client(make_token("ops", ACME, permissions=permissions))
+    replies = [http.post(f"/v1/work-items/{dead_page(jobs, number).job_id}/retry").json() for number in (1, 11)]
+    expected = [{"retried": 1, "dead_children": 1}, {"retried": 2}] if READ in permissions else [None, None]
+    assert [reply.get("workflows") for reply in replies] == expected
+    assert run.result() == 36

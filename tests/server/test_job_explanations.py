@@ -60,6 +60,7 @@ def test_every_view_gives_every_reason(jobs, http_client, run, clock):
     assert run("show", job_id).stdout.count("\nwaiting ") == len(expected)
 
 
+@pytest.mark.quick
 def test_backoff_workers_and_readiness(jobs, clock):
     def reasons():
         return [wait.reason for wait in waits_of(jobs, job)]
@@ -84,7 +85,6 @@ def test_backoff_workers_and_readiness(jobs, clock):
     assert reasons() == ["delay"]
 
 
-@pytest.mark.matrix
 def test_id_prefix_finds_only_jobs_in_the_tokens_scopes(jobs, http_client, make_token, run, clock):
     own, foreign = (str(jobs.enqueue(scope, "mail").job_id) for scope in (ACME, GLOBEX))
     clock.advance(100)

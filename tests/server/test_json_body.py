@@ -11,7 +11,9 @@ from hypothesis import strategies as st
 from telha_queue.errors import InvalidArgument
 from telha_queue.server.http import json_body
 from telha_queue.server.http.route import _role_of
-from telha_queue.worker.codecs.job_fields import payload_of
+from telha_queue.tasks.codecs.job_fields import payload_of
+
+pytestmark = pytest.mark.quick
 
 TEXT = st.text(st.sampled_from('a"\\[]{},: \né😀'), max_size=8)
 VALUES = st.recursive(
@@ -49,7 +51,7 @@ def test_rejects_exactly_what_json_rejects(value, window_bytes, position, remove
         parse(body, window_bytes)
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig"])
 @pytest.mark.parametrize("ensure_ascii", [False, True])
 def test_long_strings_are_not_cut_inside_a_character(encoding, ensure_ascii):
     text = "a😀é\n" * 5000 + "😀" * 9000
@@ -57,6 +59,19 @@ def test_long_strings_are_not_cut_inside_a_character(encoding, ensure_ascii):
         assert payload_of(parse(json.dumps(document, ensure_ascii=ensure_ascii).encode(encoding))) == payload_of(
             document
         )
+
+
+@pytest.mark.parametrize("encoding", ["utf-16", "utf-16-le", "utf-16-be", "utf-32", "latin-1"])
+def test_error_for_another_encoding_names_utf8(encoding):
+    with pytest.raises(ValueError, match="UTF-8"):
+        parse('{"kind": "é"}'.encode(encoding))
+
+
+@pytest.mark.parametrize("window_bytes", [5, json_body._WINDOW_BYTES])
+@pytest.mark.parametrize("payload", [b"12.345678901234567891", b'{"a":[1.5,12.345678901234567891]}'])
+def test_payload_keeps_every_digit(window_bytes, payload):
+    parsed = parse(b'{"delay_secs": 0.10000000000000001, "payload": %s}' % payload, window_bytes)
+    assert (parsed["delay_secs"], payload_of(parsed)) == (0.1, payload)
 
 
 def test_unencodable_payload_affects_only_its_job():

@@ -7,10 +7,9 @@ from functools import partial
 import pytest
 
 from telha_queue import Exact, JobSpec, connect
-from telha_queue.errors import BacklogFull, PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import BacklogFull, PermissionDenied
 from telha_queue.limits import Limit, LimitUsage, WaitReason
 from telha_queue.server.access import Permission
-from telha_queue.server.grpc import dispatcher, listener
 from telha_queue.wire import jobs as wire_jobs
 from tests.server.conftest import ACME, GLOBEX
 from tests.server.test_mcp import call_tools
@@ -45,6 +44,7 @@ def blocked(jobs):
     return stored[1]
 
 
+@pytest.mark.quick
 def test_http_changes_limits_and_weights(jobs, http_client):
     http = http_client()
     kinds = [{"kind": "mail", "exact": True}, {"kind": "sync:", "exact": False}]
@@ -78,6 +78,7 @@ def test_http_and_metrics_report_ready_and_waiting_jobs(blocked, http_client):
     assert 'ready_jobs{kind="later"} 0.0\ntelha_queue_ready_jobs{kind="sync"} 1.0\n' in get("/metrics").text
 
 
+@pytest.mark.quick
 def test_mcp_reports_ready_and_waiting_jobs(blocked, serve):
     lists = [("list_work_items", {"ready": True}), ("list_work_items", {"group": "a"})]
     _, results = call_tools(serve(), None, ("counts", {}), ("show_work_item", {"id": str(blocked.job_id)}), *lists)
@@ -86,6 +87,7 @@ def test_mcp_reports_ready_and_waiting_jobs(blocked, serve):
     assert [[job["group"] for job in page["work_items"]] for page in pages] == [["b"], ["a", "a"]]
 
 
+@pytest.mark.quick
 def test_job_message_has_its_group(blocked):
     assert wire_jobs.job_message(blocked, as_row=False).group == "a"
 
@@ -131,46 +133,3 @@ def test_ordered_holder_is_named_only_to_its_tenant(jobs, address, make_token, s
     with connect(address, token=make_token("acme", ACME)) as client:
         named = (holder.job_id,) if scope == ACME else ()
         assert client.why_waiting(job) == [WaitReason("ordered", "serial", jobs=named)]
-
-
-def downgrade(patch):
-    """Make the server behave like a version without limits."""
-
-    def decode_without_groups(call, data):
-        request = call.decode_request(data)
-        for batch in getattr(request, "groups", [request]):
-            for job in [batch.job] if call.name == "Enqueue" else getattr(batch, "jobs", ()):
-                job.ClearField("group")
-        return request
-
-    unknown = ("Limits", "ListFiltered")
-    patch.setattr(dispatcher, "FEATURES", ["other"])
-    patch.setattr(dispatcher, "decode_request", decode_without_groups)
-    patch.setattr(listener, "CALLS", {name: call for name, call in listener.CALLS.items() if name not in unknown})
-
-
-def test_older_server_is_refused_until_it_is_upgraded(jobs, address, monkeypatch, assert_rejected):
-    downgrade(monkeypatch)
-    with connect(address) as client:
-        job = client.enqueue(ACME, "x", delay_secs=5)
-        for call in (
-            *(partial(write, client) for write in GROUPED_WRITES),
-            partial(client.list, ACME, group="g"),
-            partial(client.list, ACME, ready=True),
-            partial(client.set_limit, "x", running=1),
-            client.ready_count,
-        ):
-            with assert_rejected(jobs, UnsupportedByEngine):
-                call()
-        assert (client.limits(), client.why_waiting(job)) == ([], [WaitReason("delay", until=job.not_before)])
-        monkeypatch.undo()
-        assert client.enqueue(ACME, "x", group="g").group == "g"
-
-
-def test_downgrade_after_the_handshake_is_reported(address, monkeypatch):
-    for call in (*GROUPED_WRITES, lambda client: client.list(ACME, ready=True)):
-        with connect(address) as client, monkeypatch.context() as patch:
-            downgrade(patch)
-            with pytest.raises(UnsupportedByEngine, match="upgrade it"):
-                call(client)
-            assert client.limits() == []

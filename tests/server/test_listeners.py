@@ -28,6 +28,7 @@ from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.server.conftest import Dial, HttpClientFactory, Serve
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("text", "exposure"),
     [
@@ -45,6 +46,7 @@ def test_address_exposure(text: str, exposure: Exposure) -> None:
     assert Address.parse(text, "/srv/jobs").exposure is exposure
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("text", ["", "80", ":80", "localhost", "localhost:x", "localhost:65536", "unix:", "unix:\0"])
 def test_invalid_address_rejected(text: str) -> None:
     with pytest.raises(ConfigError):
@@ -115,6 +117,7 @@ def test_close_after_directory_move_keeps_successor_sockets(
     assert not [*directory.with_name("moved").glob("*.sock")]
 
 
+@pytest.mark.quick
 def test_snapshot_directory_is_sibling_of_queue(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     directory.mkdir()
     monkeypatch.chdir(directory)

@@ -13,6 +13,8 @@ from telha_queue.wire.messages import CALLS
 from tests.server.conftest import ACME, Dial, Serve, read_to_eof
 from tests.torture.server.grpc_requests import raw_grpc_request
 
+pytestmark = pytest.mark.quick
+
 HANDSHAKE = (
     b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + bytes([0, 0, 0, 4, 0, 0, 0, 0, 0]) + bytes([0, 0, 0, 4, 1, 0, 0, 0, 0])
 )

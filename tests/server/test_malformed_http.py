@@ -70,6 +70,7 @@ def test_slow_headers_time_out(serve: Serve, dial: Dial) -> None:
     assert send_slowly(dial(serve(header_secs=0.2)), b"GET /healthz HTTP/1.1\r\n" + b"X: y\r\n") == b""
 
 
+@pytest.mark.quick
 def test_header_timeout_applies_to_second_request(serve: Serve, dial: Dial) -> None:
     connection = wait_for_free_connection(serve(header_secs=0.2), dial)  # under load, the first request can time out
     connection.sendall(b"GET /hea")

@@ -155,6 +155,7 @@ def test_list_pages_in_both_orders(jobs, clock, call):
         assert call("list_work_items", **invalid)["error"] == "InvalidArgument"
 
 
+@pytest.mark.quick
 def test_counts_pages_scopes_and_pauses(jobs, call):
     names = {f"tenant {number}" for number in range(60)}
     for name in names:
@@ -194,7 +195,6 @@ def test_timestamps_are_repeated_as_iso_8601(jobs, dead, clock, call):
 
 
 @pytest.mark.parametrize("can_write", [False, True], ids=["read", "write"])
-@pytest.mark.matrix(keep=["read"])
 def test_mcp_command_serves_stdio(jobs: Queue, dead: JobRecord, directory: Any, can_write: bool) -> None:
     jobs.close()
 

@@ -31,6 +31,7 @@ def test_limit_follows_max_payload_bytes(tmpfs_path: Path, http_client: HttpClie
         assert http_client(server=server).post("/v1/work-items", json=body).status_code == 201
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("address", ADDRESSES)
 def test_server_rejects_oversized_request(jobs: Queue, serve: Serve, address: str) -> None:
     with connect(serve(grpc=address, http=None, max_message_bytes=1000).listeners[0].address) as client:

@@ -16,6 +16,8 @@ from telha_queue.testing import ManualClock
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.server.conftest import ACME, GLOBEX
 
+pytestmark = pytest.mark.quick
+
 BUDGET = 100, 60
 
 

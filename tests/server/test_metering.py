@@ -9,14 +9,12 @@ import grpc
 import pytest
 
 from telha_queue import JobSpec, JobState, Scope, Unique, connect
-from telha_queue.errors import InvalidArgument, JobNotFound, LeaseConflict, PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import InvalidArgument, JobNotFound, LeaseConflict, PermissionDenied
 from telha_queue.job import Lease
 from telha_queue.limits import LimitOverride
 from telha_queue.server.access import Permission
-from telha_queue.server.grpc import dispatcher, listener
 from telha_queue.wire import messages
-from telha_queue.wire.features import FEATURES, METERING_FEATURE
-from telha_queue.wire.messages import CALLS, METERED
+from telha_queue.wire.messages import CALLS
 from telha_queue.worker import Job, Throttled, Worker, task
 from tests.polling import wait_until
 from tests.server.conftest import ACME, GLOBEX
@@ -84,6 +82,7 @@ def test_worker_with_only_the_lease_permission(jobs, tenant, caplog):
     assert [record.message for record in caplog.records if record.levelname == "ERROR"] == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("named", [None, "llm"])
 @pytest.mark.parametrize(
     ("options", "is_own"),
@@ -107,6 +106,7 @@ def test_throttle_holds_back_no_other_tenant(queue, options, is_own, named):
     assert [job.scope for job in queue.lease_many(None, 9, worker_id="w")] == [GLOBEX]
 
 
+@pytest.mark.quick
 def test_throttle_with_all_scopes_holds_a_shared_key(queue):
     queue.set_limit("llm", cost_rate=BUDGET)
     queue.enqueue(ACME, "embed")
@@ -115,6 +115,7 @@ def test_throttle_with_all_scopes_holds_a_shared_key(queue):
     assert (cooling(queue), queue.paused()) == ({"llm"}, [])
 
 
+@pytest.mark.quick
 def test_throttle_does_not_reveal_a_foreign_job(queue):
     queue.set_limit("llm", scope=GLOBEX, cost_rate=BUDGET)
     forged = Lease(ACME, queue.enqueue(GLOBEX, "embed").job_id, "w", 1)
@@ -209,24 +210,3 @@ def test_malformed_requests_change_nothing(jobs, address, assert_rejected):
                 channel.unary_unary(CALLS[name].path)(request.SerializeToString())
             assert (caught.value.code(), message in caught.value.details()) == (grpc.StatusCode.INVALID_ARGUMENT, True)
     assert state() == before
-
-
-def test_server_that_was_downgraded_after_the_handshake_drops_nothing(jobs, address, monkeypatch, assert_rejected):
-    """tests/client/test_released_peers.py uses the real release."""
-    jobs.enqueue(ACME, "x")
-    lease = jobs.lease_next(ACME, worker_id="w")
-    for call in (
-        lambda client: client.enqueue(ACME, "x", cost=0),
-        lambda client: client.enqueue_many(ACME, [JobSpec("x"), JobSpec("x", cost=2)]),
-        lambda client: client.complete(lease, then=[JobSpec("x", unique=Unique.debounce("key", 9))]),
-        lambda client: client.set_limit("llm", running=1, cost_rate=BUDGET),
-        lambda client: client.pause(ACME, duration_secs=9),
-    ):
-        with connect(address) as client, monkeypatch.context() as patch:
-            patch.setattr(dispatcher, "FEATURES", {*FEATURES} - {METERING_FEATURE})
-            patch.setattr(listener, "CALLS", {name: rpc for name, rpc in CALLS.items() if not name.endswith(METERED)})
-            with assert_rejected(jobs, UnsupportedByEngine) as caught:
-                call(client)
-            assert caught.match("does not support")
-            assert client.counts(ACME)[JobState.LEASED] == 1
-    assert (jobs.limits(), jobs.paused()) == ([], [])

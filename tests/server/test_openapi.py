@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-import pytest
 import schemathesis
 from hypothesis import HealthCheck, Phase, given, seed, settings
 from schemathesis.specs.openapi.checks import negative_data_rejection, positive_data_acceptance
@@ -13,12 +12,11 @@ from telha_queue import Queue
 from tests.server.conftest import ACME, HttpClientFactory, Serve
 
 EXAMPLES = 12
-OPERATIONS = 43
+OPERATIONS = 45
 EXCLUDED_CHECKS = [positive_data_acceptance]
 """Schema-valid input may be rejected: the schema cannot express scope syntax or that names must be printable."""
 
 
-@pytest.mark.matrix
 def test_responses_conform_to_schema(jobs: Queue, serve: Serve) -> None:
     for _ in range(3):
         jobs.enqueue(ACME, "ingest:pdf", b"{}")

@@ -8,7 +8,7 @@ from contextlib import suppress
 
 import pytest
 
-from telha_queue.client import AsyncQueue, engine, older_releases
+from telha_queue.client import AsyncQueue, engine
 from telha_queue.engines.interface import LeaseToken
 from telha_queue.facade.operations import OPERATIONS, Check, Declaration
 from telha_queue.model.transitions import Command, Operation
@@ -16,6 +16,8 @@ from telha_queue.queue import Queue
 from telha_queue.server.grpc import handlers, requests
 from telha_queue.server.session import Session
 from telha_queue.wire.messages import CALLS, METERED
+
+pytestmark = pytest.mark.quick
 
 DISPATCHER_RPCS = {"Greet", "LeaseStream"}
 UNDECLARED_RPCS = {"Transact", "DataGet", "DataScan", "Payload", "Result", "ScopeOfJob", "Health", "ListFiltered"}
@@ -32,15 +34,14 @@ def test_every_rpc_is_declared_once_and_has_a_handler() -> None:
 
 
 def test_client_engine_uses_every_rpc() -> None:
-    trees = [ast.parse(inspect.getsource(module)) for module in (engine, older_releases)]
-    calls = [node for tree in trees for node in ast.walk(tree) if isinstance(node, ast.Call)]
+    calls = [node for node in ast.walk(ast.parse(inspect.getsource(engine))) if isinstance(node, ast.Call)]
     used = {call.args[0].value for call in calls if call.args and isinstance(call.args[0], ast.Constant)}
     token = LeaseToken(bytes(32), bytes(16), "worker", 1)
     for operation in Operation:  # `update` names its RPC after the operation, if it can encode that
-        with suppress(ValueError):
+        with suppress(KeyError):
             engine._update_request(token, Command(operation, detail="detail"))
-            used.add(operation.name.title())
-    assert handlers.HANDLERS.keys() - used == SECOND_NAMES
+            used.add(engine._RPC_NAMES[operation])
+    assert handlers.HANDLERS.keys() - used == {*SECOND_NAMES, "ListFiltered"}  # for clients of 0.7.0
 
 
 @pytest.mark.parametrize("name", OPERATIONS)

@@ -43,7 +43,7 @@ class Jobs:
     def __init__(self, queue: Queue) -> None:
         def enqueue(name: str, **options: Any) -> JobRecord:
             options = {"idempotency_key": "secret-" + name, "group": "secret", "headers": {"h": "secret"}, **options}
-            return queue.enqueue(ACME, "secret-" + name, b"secret" * 1000, **options)
+            return queue.enqueue(ACME, f"{name}-secret", b"secret" * 1000, **options)
 
         def lease(worker_id: str = "secret-worker") -> JobRecord:
             return queue.lease_next(ACME, worker_id=worker_id)
@@ -145,9 +145,10 @@ NEW_JOBS: dict[str, tuple[Callable[[Jobs], JobSpec], bool, type[JobError] | None
     "repeated": (lambda j: JobSpec("done", idempotency_key="done"), True, None),
     "repeated after coalescing": (lambda j: JobSpec("merged", idempotency_key="coalesced"), True, None),
     "key of another job": (lambda j: JobSpec("x", idempotency_key="secret-dead"), False, IdempotencyConflict),
-    "unique, pending": (lambda j: JobSpec("x", unique=Unique("pending")), True, None),
-    "unique, leased": (lambda j: JobSpec("x", unique=Unique("leased")), True, None),
-    "unique, dead": (lambda j: JobSpec("x", unique=Unique("dead")), True, None),
+    "unique, pending": (lambda j: JobSpec("pending-secret", unique=Unique("pending")), True, None),
+    "unique, leased": (lambda j: JobSpec("leased-secret", unique=Unique("leased")), True, None),
+    "unique, dead": (lambda j: JobSpec("dead-secret", unique=Unique("dead")), True, None),
+    "unique, other kind": (lambda j: JobSpec("x", unique=Unique("pending")), False, UniqueConflict),
     "unique, raise": (lambda j: JobSpec("x", unique=Unique("leased", on_conflict="raise")), False, UniqueConflict),
     "debounced": (lambda j: JobSpec("x", unique=Unique.debounce("free", 9), delay_secs=1, cost=5), False, None),
     "dependency": (lambda j: JobSpec("x", depends_on=[j.leased.job_id, j.done.job_id]), False, None),
@@ -173,13 +174,20 @@ ROWS: dict[str, Row] = {
         for case, raises in (("mine", None), ("lost", LeaseConflict))
     },
     "transaction:chain": Row(
-        {LEASE, ENQUEUE}, lambda s, j: chain(s, j.mine, JobSpec("x"), JobSpec("x", unique=Unique("dead"))), True
+        {LEASE, ENQUEUE},
+        lambda s, j: chain(s, j.mine, JobSpec("x"), JobSpec("dead-secret", unique=Unique("dead"))),
+        True,
     ),
     "transaction:chain that replaces": Row({LEASE, ENQUEUE}, lambda s, j: chain(s, j.mine, REPLACING)),
     "transaction:lost chain": Row(
         {LEASE, ENQUEUE}, lambda s, j: chain(s, j.lost, JobSpec("x")), True, raises=LeaseConflict
     ),
     "transaction.retry": Row(WRITE, lambda s, j: transact(s, "retry", ACME, j.dead.job_id), True),
+    "transaction.record_outcome": Row(
+        {WRITE, ENQUEUE},
+        lambda s, j: transact(s, "record_outcome", ACME, j.pending.job_id, dead_reason="cancelled"),
+        True,
+    ),
     "transaction.cancel": Row(WRITE, lambda s, j: transact(s, "cancel", ACME, j.leased.job_id), True),
     **{
         f"{name}:{case}": Row(needs, lambda s, j, call=call, row=(family, key): call(s, *row), reveals, reach)
@@ -267,6 +275,7 @@ ROWS: dict[str, Row] = {
     "keep_changes": Row(ADMIN, lambda s, j: s.keep_changes(), reach="all"),
     "reap_expired": Row(ADMIN, lambda s, j: s.reap_expired(), reach="all"),
     "reopen": Row(ADMIN, lambda s, j: s.reopen(), reach="all"),
+    "erase": Row(ADMIN, lambda s, j: s.erase(ACME), reach="all"),
     "fsck": Row(ADMIN, lambda s, j: s.fsck(), reach="all"),
     "snapshot": Row(ADMIN, lambda s, j: s.snapshot("monday"), reach="all", raises=UnsupportedByEngine),
     "known_scope": Row(None, lambda s, j: s.known_scope(Scope(ACME.key)), reach="own"),
@@ -313,6 +322,7 @@ def new_queue() -> Queue:
     return Queue(MemoryEngine(QueueConfig()), QueueConfig(), ManualClock())
 
 
+@pytest.mark.quick
 def test_every_operation_has_a_row() -> None:
     with new_queue() as queue:
         members = {name for name in dir(session_of(queue, None)) if not name.startswith("_")}
@@ -320,8 +330,8 @@ def test_every_operation_has_a_row() -> None:
     assert {name.partition(":")[0] for name in ROWS} == members
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("name", ROWS)
-@pytest.mark.matrix(keep=["*"])
 def test_operation_against_every_permission(name: str) -> None:
     row = ROWS[name]
     own_scope = None if row.reach == "all" else frozenset({ACME})
@@ -342,9 +352,13 @@ def test_operation_against_every_permission(name: str) -> None:
         with new_queue() as queue:
             outcome = outcome_of(row, session_of(queue, own_scope, *granted), Jobs(queue))
             assert (type(outcome) if isinstance(outcome, JobError) else None) is row.raises, granted
-            assert ("secret" in text_of(outcome)) == (row.reveals and not granted.isdisjoint({READ, ADMIN})), granted
+            text = text_of(outcome)
+            if ":unique, " in name or name == "transaction:chain":  # the caller has named the holder's kind itself
+                text = text.replace("-secret", "")
+            assert ("secret" in text) == (row.reveals and not granted.isdisjoint({READ, ADMIN})), granted
 
 
+@pytest.mark.quick
 def test_scan_of_steps_stays_in_its_scope(queue: Queue) -> None:
     low, own, high = (Scope(bytes([n]) * 32) for n in (1, 2, 3))
     with queue.transaction() as transaction:
@@ -357,6 +371,7 @@ def test_scan_of_steps_stays_in_its_scope(queue: Queue) -> None:
         assert steps.scan(own.key, after=after) == []
 
 
+@pytest.mark.quick
 def test_token_reclaims_and_checks_only_its_own_leases() -> None:
     with new_queue() as queue:
         jobs, session = Jobs(queue), session_of(queue, None, LEASE)

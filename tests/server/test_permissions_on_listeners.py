@@ -10,11 +10,11 @@ import pytest
 from telha_queue import Unique, connect
 from telha_queue.errors import LeaseConflict, PermissionDenied
 from telha_queue.job import JobState
+from telha_queue.schedules.periodic import PeriodicScheduler
 from telha_queue.server.mcp.tools import TOOLS
 from telha_queue.server.pages.site import GET_VIEWS, POST_VIEWS
 from telha_queue.ticks import TICK_HEADER
 from telha_queue.worker import periodic, task
-from telha_queue.worker.periodic import PeriodicScheduler
 from tests.server.conftest import ACME
 from tests.server.test_permissions import ENQUEUE, LEASE, ORDINARY, READ, WRITE, Jobs, state_of, text_of
 
@@ -30,6 +30,7 @@ BODIES = {
     "/v1/limits/cooldown": {"name": "per-kind", "kind": "x", "secs": 5},
     "/v1/schedules": {"name": "x", "kind": "x", "every_secs": 60},
     **{f"/v1/schedules/{action}": {"name": "x"} for action in ("edit", "pause", "resume", "run", "remove")},
+    "/v1/erase": {"scope": "acme", "confirm": "acme"},
     "/v1/weights": {"scope": "acme", "weight": 3},
     "/v1/pause": {"scope": "acme"},
     **{f"/v1/bulk/{action}": {"all": True} for action in ("retry", "cancel", "archive")},
@@ -39,7 +40,7 @@ WITHOUT_READ = {
     *("POST /v1/work-items", "POST /v1/bulk/enqueue", "POST /v1/pause", "POST /v1/resume"),
     *(f"POST /v1/work-items/{{job_id}}/{action}" for action in ("retry", "cancel", "reschedule", "signals")),
     *("POST /v1/schedules", "GET /schedules/add", "POST /schedules/add"),
-    *("POST /pauses", "POST /pauses/resume", "GET /filter", "GET /limits/find"),
+    *("POST /pauses", "GET /filter", "GET /limits/find"),
 }
 """The requests that a token with every ordinary permission except `read:work_item` may make."""
 
@@ -74,6 +75,7 @@ def test_every_route_page_and_tool(jobs, http_client, make_token, granted):
     if READ in granted:
         reads = {f"GET {path}" for method, path in routes if method == "GET"}
         assert allowed == reads - {
+            "GET /erase",
             "GET /schedules/add",
             "GET /schedules/edit",
             *("GET /limits/add", "GET /limits/edit", "GET /limits/key"),
@@ -92,21 +94,22 @@ def test_every_route_page_and_tool(jobs, http_client, make_token, granted):
 def test_client_decodes_redacted_replies(jobs, serve, make_token, address):
     stored, [listener] = Jobs(jobs), serve(grpc=address, http=None).listeners
     with connect(listener.address, token=make_token("bob", ACME, permissions=[ENQUEUE, WRITE, LEASE])) as client:
-        leased = client.enqueue(ACME, "x", unique=Unique("leased"))
-        assert (leased.job_id, leased.state, leased.kind) == (stored.leased.job_id, JobState.LEASED, "(hidden)")
+        leased = client.enqueue(ACME, "leased-secret", unique=Unique("leased"))
+        assert (leased.job_id, leased.state, leased.kind) == (stored.leased.job_id, JobState.LEASED, "leased-secret")
         with pytest.raises(PermissionDenied):
             _ = leased.payload
         with pytest.raises(LeaseConflict) as caught:
             client.complete(stored.lost)
         assert caught.value.holder is None
         replies = [leased, caught.value, client.extend_many([stored.lost]), client.retry(ACME, stored.dead.job_id)]
-        assert "secret" not in text_of(replies)
+        assert "secret" not in text_of(replies).replace("leased-secret", "")  # the caller has named that kind
     with connect(listener.address, token=make_token("eve", ACME, permissions=[READ, LEASE])) as client:
         with pytest.raises(LeaseConflict, match="leased by 'secret-worker'") as caught:
             client.complete(stored.lost)
         assert pickle.loads(pickle.dumps(caught.value)).holder == "secret-worker"
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("unique", [None, Unique("tick", "leased", "replace"), Unique("tick", "leased", "coalesce")])
 def test_periodic_worker_needs_only_enqueue_and_lease(jobs, clock, serve, make_token, unique):
     tick = periodic(every_secs=60)(task("tick")(lambda job: None).options(unique=unique))

@@ -63,7 +63,7 @@ def retry_and_cancel(transaction, job):
 
 
 def enqueue_many(client, count, payload=b"", **options):
-    return client.enqueue_many(ACME, [JobSpec("large", payload, **options) for _ in range(count)])
+    return client.enqueue_many(ACME, [JobSpec("large", payload, **options) for _ in range(count)], atomic=False)
 
 
 def renewal(job):
@@ -177,7 +177,7 @@ def test_every_operation_that_takes_a_list_has_a_case(jobs, directory, http_clie
         if re.search(r"Sequence|list\[|Iterable|JobRecords|NewJob", str(parameter.annotation))
     }
     undeclared = routes - declared - {name for name in METHODS if "token" in METHODS[name].parameters}
-    without_lists = {"retry", "cancel", "reschedule", "load_payload", "load_result", "held_leases"}
+    without_lists = {"retry", "cancel", "reschedule", "load_payload", "load_result"}
     without_lists |= {"clients", "describe"}
     without_lists |= {"request_hints", "hint_requests", "send_hint", "wait_hints"}  # they read no job
     without_lists |= {"failure", "recovered", "corrupt_rows", "now_us", "advance_clock", "advance_to_lead"}
@@ -198,7 +198,6 @@ def test_every_operation_that_takes_a_list_has_a_case(jobs, directory, http_clie
 
 
 @pytest.mark.linux(tool="/proc")
-@pytest.mark.matrix(keep=["transact-rocks-owner", "get_by_idempotency_keys-rocks-grpc"])
 @on_every_listener
 @pytest.mark.parametrize("name", CASES)
 def test_repeats_take_little_memory(served, name):
@@ -213,7 +212,6 @@ def test_repeats_take_little_memory(served, name):
 
 
 @pytest.mark.linux(tool="/proc")
-@pytest.mark.matrix
 @pytest.mark.parametrize("name", OWNER_CASES)
 def test_methods_of_the_owner(jobs, directory, name):
     state, argument = OWNER_CASES[name]
@@ -225,20 +223,21 @@ def test_methods_of_the_owner(jobs, directory, name):
 
 
 @pytest.mark.linux(tool="/proc")
-@pytest.mark.matrix
 def test_http(jobs, http_client):
     job, http = large_job(jobs, "pending"), http_client()
     item = {"kind": "large", "scope": "acme"}
     coalescing = item | {"unique": {"key": "key", "on_conflict": "coalesce"}}
     with bounded():
         assert http.post("/v1/bulk/enqueue", json=[item | {"idempotency_key": "key"}] * MANY).json()["existing"] == MANY
-        outcomes = http.post("/v1/bulk/enqueue", json=[coalescing] * MANY).json()["outcomes"]
+        assert http.post("/v1/bulk/enqueue", json=[coalescing] * MANY).status_code == 413
+        outcomes = http.post("/v1/bulk/enqueue?atomic=false", json=[coalescing] * MANY).json()["outcomes"]
         assert ({each["status"] for each in outcomes}, jobs.list()) == ({413}, [job])
         assert http.post("/v1/work-items", json=item | {"depends_on": [str(job.job_id)] * MANY}).status_code == 201
         page = http.get("/bulk/cancel/selected", params={"job": ",".join([job.job_id.hex] * MANY)})
         assert page.status_code == 200
 
 
+@pytest.mark.quick
 def test_http_refuses_only_the_items_whose_json_exceeds_the_limit(jobs, http_client, monkeypatch):
     monkeypatch.setattr("telha_queue.server.http.enqueue.MAX_REPEATED_BYTES", 20_000)
     jobs.enqueue(ACME, "join", idempotency_key="key", depends_on=jobs.enqueue_many(ACME, [JobSpec("part")] * 100))
@@ -248,7 +247,6 @@ def test_http_refuses_only_the_items_whose_json_exceeds_the_limit(jobs, http_cli
 
 
 @pytest.mark.linux(tool="/proc")
-@pytest.mark.matrix
 def test_redacted_repeats_are_answered(jobs, serve, make_token):
     job, secret = large_job(jobs, "dead"), make_token("bob", ACME, permissions=[Permission.ENQUEUE, Permission.WRITE])
     with connect(serve(grpc="127.0.0.1:0", http=None).listeners[0].address, token=secret) as client, bounded():

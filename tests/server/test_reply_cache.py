@@ -13,6 +13,8 @@ from telha_queue.errors import JobNotFound, StorageError
 from telha_queue.server.grpc import reply_cache
 from telha_queue.server.grpc.reply_cache import ReplyCache
 
+pytestmark = pytest.mark.quick
+
 
 class Request:
     """A stand-in request that supports weak references."""

@@ -17,6 +17,8 @@ from telha_queue.errors import InvalidArgument, JobError
 from telha_queue.server.address import Exposure
 from telha_queue.server.grpc.bounds import check_bounds
 from telha_queue.server.grpc.dispatcher import Dispatcher
+from telha_queue.server.pages.forms import MAX_FORM_BYTES
+from telha_queue.server.pages.payload_field import MAX_EDITABLE_BYTES
 from telha_queue.server.session import SessionFactory
 from telha_queue.wire import messages
 from telha_queue.wire.messages import CALLS
@@ -61,7 +63,7 @@ def json_cases():
         ("/v1/work-items", '{"kind":"x","payload_json":"' + "a" * SIZE + WIDE + '"}', 201),
         ("/v1/bulk/enqueue", f"[{many(small_job)}]", 200),
         ("/v1/bulk/enqueue", f"[{many('{}')}]", 422),
-        ("/v1/bulk/enqueue", '[{"kind":"x"},{"kind":"x","paylod":[' + many("{}") + "]}]", 200),
+        ("/v1/bulk/enqueue?atomic=false", '[{"kind":"x"},{"kind":"x","paylod":[' + many("{}") + "]}]", 200),
         ("/v1/work-items", '{"kind":"x","scope":"' + "/" * SIZE + WIDE + '"}', 422),
         ("/v1/work-items", "{" + keys + "}", 422),
         ("/v1/limits", '{"name":"x","running":1,"kinds":[' + many("{}") + "]}", 422),
@@ -75,7 +77,6 @@ def json_cases():
     ]
 
 
-@pytest.mark.matrix
 def test_json_bodies(http_client):
     http = http_client()
     for path, text, status in json_cases():
@@ -90,16 +91,20 @@ def test_forms(jobs, http_client):
     token = re.search(r'name="form_token" value="(\w+)"', http.get(path).text)[1]
     for fields, status in [
         ("a&" * (SIZE // 2), 422),
-        ("payload=" + "%41" * (SIZE // 3), 303),
         ("payload=" + "a\r" * (SIZE // 2) + WIDE, 303),
-        ("kind=" + "%22" * (SIZE // 3), 422),
-        ("priority=x&payload=" + "%22" * (SIZE // 3) + WIDE, 422),
-        ("priority=x&payload=" + '"' * SIZE + WIDE, 422),
+        ("payload=" + "%41" * MAX_FORM_BYTES, 413),
     ]:
         body = f"form_token={token}&{fields}".encode()
         with bounded(len(body), fields[:20]):
             assert http.post(path, content=body).status_code == status, fields[:20]
-    assert [job.payload for job in jobs.list()][1:] == [b"A" * (SIZE // 3), b"a\n" * (SIZE // 2) + WIDE.encode()]
+    # Escapes take far more memory, which only the limit on a form's size bounds. It admits every editable payload.
+    body = f"form_token={token}&payload={'%0D%0A' * MAX_EDITABLE_BYTES}".encode()
+    with bounded(7 * MAX_FORM_BYTES, "escapes"):
+        assert http.post(path, content=body).status_code == 303
+    assert [job.payload for job in jobs.list()][1:] == [
+        b"a\n" * (SIZE // 2) + WIDE.encode(),
+        b"\n" * MAX_EDITABLE_BYTES,
+    ]
 
 
 def test_query_strings_and_headers(serve, dial):
@@ -158,7 +163,6 @@ def test_every_repeated_field_is_refused_before_parsing():
             check_bounds(descriptor, data)
 
 
-@pytest.mark.matrix(keep=["packed"])
 @pytest.mark.parametrize("content", ["packed", "text"])
 def test_every_string_and_packed_field(jobs, tokens, content):
     def fill(field):
@@ -179,6 +183,7 @@ def test_every_string_and_packed_field(jobs, tokens, content):
                 dispatcher.execute(call, session, {}, message)
 
 
+@pytest.mark.quick
 def test_services_without_a_token_take_only_small_requests(serve):
     with grpc.insecure_channel(serve(http=None).listeners[0].address) as channel:
         check = channel.unary_unary("/grpc.health.v1.Health/Check")
@@ -188,7 +193,6 @@ def test_services_without_a_token_take_only_small_requests(serve):
         assert caught.value.code() is grpc.StatusCode.INTERNAL
 
 
-@pytest.mark.matrix
 def test_largest_valid_requests_are_accepted(jobs, serve, http_client):
     server = serve()
     ids = [job.job_id for job in jobs.enqueue_many(ACME, [JobSpec("x")] * 1000)]

@@ -25,7 +25,7 @@ def restored(jobs, directory):
         change(snapshot)
         restore(snapshot, copy)
         opened.append(Queue.open(copy))
-        return SessionFactory(opened[0], Tokens(copy), None)
+        return SessionFactory(opened[0], Tokens(copy), None, anonymous=True)
 
     yield make
     opened[0].close()
@@ -35,6 +35,7 @@ def caller(sessions, token=None):
     return sessions.open(token, Exposure.MACHINE).principal
 
 
+@pytest.mark.quick
 def test_tokens_are_suspended_until_reinstated(tokens, make_token, restored):
     kept, leaked, replaced = map(make_token, ("kept", "leaked", "replaced"))
     sessions = restored(lambda snapshot: tokens.revoke("leaked"))

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from telha_queue import Exact, JobSpec, JobState
 from telha_queue.client import connect
 from telha_queue.schedules import set_schedule
@@ -11,6 +13,8 @@ from telha_queue.worker import Worker
 from telha_queue.worker.leasing.permissions import may_enqueue
 from tests.polling import wait_until
 from tests.server.conftest import ACME, GLOBEX
+
+pytestmark = pytest.mark.quick
 
 READ, WRITE, ENQUEUE, LEASE = Permission.READ, Permission.WRITE, Permission.ENQUEUE, Permission.LEASE
 NIGHTLY = {"name": "a/b"}

@@ -26,7 +26,7 @@ TENANTS = sorted((Scope.named(f"tenant-{number}") for number in range(12)), key=
 A, B, C, D = TENANTS[:4]
 
 
-@pytest.fixture(params=["rocks", pytest.param("postgres", marks=pytest.mark.matrix)])
+@pytest.fixture(params=["rocks", "postgres"])
 def queue(request, tmpfs_path, clock):
     new_url = request.getfixturevalue("make_postgres_url") if request.param == "postgres" else None
     with closing(Engines(request.param, tmpfs_path, new_url)) as engines:
@@ -118,6 +118,7 @@ def test_counter_of_the_others_does_not_jump_when_the_selection_changes(queue, c
     assert completed() == {B.name: 5, OTHER: 9}
 
 
+@pytest.mark.quick
 def test_labels_are_distinct_and_internal_scopes_stay_out(queue, clock, scraper):
     mark_internal(queue, A)
     run(queue, A)
@@ -147,7 +148,6 @@ def test_sweep_finds_a_delayed_job_behind_backlogs_and_paused_scopes(queue, cloc
     assert [listed(read()) for _ in range(6)][-1] == {late}
 
 
-@pytest.mark.matrix
 def test_calls_do_not_grow_with_the_scopes(queue, clock, scraper):
     class Counting:
         def __getattr__(self, name):

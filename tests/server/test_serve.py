@@ -33,8 +33,8 @@ def start(tmpfs_path: Path) -> Iterator[Start]:
     """Start `telha serve` with extra arguments: `start("--http", ...)`."""
     processes: list[subprocess.Popen[str]] = []
 
-    def run(*args: str) -> subprocess.Popen[str]:
-        command = [*COMMAND, "serve", "--path", str(tmpfs_path / "jobs"), "--create", *args]
+    def run(*args: str, folder: str = "jobs") -> subprocess.Popen[str]:
+        command = [*COMMAND, "serve", "--path", str(tmpfs_path / folder), "--create", *args]
         processes.append(subprocess.Popen(command, stderr=subprocess.PIPE, text=True, env={**os.environ, "TZ": "UTC"}))
         return processes[-1]
 
@@ -64,7 +64,6 @@ def test_sigterm_exits_cleanly_and_keeps_jobs(start: Start, tmpfs_path: Path) ->
         assert [str(job.job_id) for job in queue.list(Scope.SYSTEM)] == [response.json()["job_id"]]
 
 
-@pytest.mark.matrix
 def test_server_exits_when_its_directory_is_deleted(start: Start, tmpfs_path: Path) -> None:
     server = start("--http", "127.0.0.1:0")
     address_of(server)
@@ -75,6 +74,7 @@ def test_server_exits_when_its_directory_is_deleted(start: Start, tmpfs_path: Pa
     assert not (tmpfs_path / "jobs").exists()
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("name", ["CURRENT", "telha.lock"])
 def test_embedded_server_follows_a_rename_but_stops_after_a_deletion(tmpfs_path: Path, name: str) -> None:
     path, moved = tmpfs_path / "jobs", tmpfs_path / "moved"
@@ -115,7 +115,6 @@ def test_wait_handles_signals_of_other_threads_after_a_delay(tmpfs_path: Path, m
         signal.signal(signal.SIGUSR1, previous)
 
 
-@pytest.mark.matrix
 def test_startup_prints_listener_addresses(start: Start, tmpfs_path: Path) -> None:
     server = start("--http", "127.0.0.1:0")
     assert server.stderr is not None
@@ -123,7 +122,7 @@ def test_startup_prints_listener_addresses(start: Start, tmpfs_path: Path) -> No
     assert grpc_line[0] == "serving telha_queue.connect and gRPC"
     assert grpc_line[2] == f"unix:{tmpfs_path}/jobs/telha.sock\n"
     assert http_line[0] == "serving HTTP and the dashboard"
-    second = start("--path", str(tmpfs_path / "other"), "--http", http_line[2].strip().removeprefix("http://"))
+    second = start("--http", http_line[2].strip().removeprefix("http://"), folder="other")
     _, stderr = second.communicate(timeout=20)
     assert stderr.endswith(": Address already in use; use --http HOST:PORT or --http none\n")
 
@@ -140,7 +139,6 @@ def test_malformed_call_is_not_logged(start: Start) -> None:
     assert server.communicate(timeout=20)[1] == ""
 
 
-@pytest.mark.matrix
 def test_second_server_reports_owner(start: Start) -> None:
     first = start("--http", "127.0.0.1:0")
     address_of(first)
@@ -151,7 +149,6 @@ def test_second_server_reports_owner(start: Start) -> None:
     assert "/jobs at unix:/" in stderr
 
 
-@pytest.mark.matrix
 def test_extra_grpc_address_keeps_default_socket(start: Start, tmpfs_path: Path) -> None:
     """CLI commands find the server through the socket in the queue directory."""
     server = start("--grpc", "127.0.0.1:0", "--http", "none")
@@ -159,12 +156,11 @@ def test_extra_grpc_address_keeps_default_socket(start: Start, tmpfs_path: Path)
         queue.enqueue(Scope.SYSTEM, "mail")
     stats_command = [*COMMAND, "stats", "--path", str(tmpfs_path / "jobs"), "--json"]
     assert json.loads(subprocess.check_output(stats_command))["total"]["pending"] == 1
-    only = start("--path", str(tmpfs_path / "other"), "--grpc", "none", "--grpc", "127.0.0.1:0", "--http", "none")
+    only = start("--grpc", "none", "--grpc", "127.0.0.1:0", "--http", "none", folder="other")
     address_of(only)
     assert not (tmpfs_path / "other" / "telha.sock").exists()
 
 
-@pytest.mark.matrix
 def test_restart_after_kill_reuses_socket(start: Start, tmpfs_path: Path) -> None:
     address = tmpfs_path / "jobs" / "http.sock"
     for _ in range(2):
@@ -177,7 +173,6 @@ def test_restart_after_kill_reuses_socket(start: Start, tmpfs_path: Path) -> Non
         server.wait(20)
 
 
-@pytest.mark.matrix
 def test_insecure_network_address_gives_one_line_error(start: Start) -> None:
     server = start("--http", "0.0.0.0:0")
     _, stderr = server.communicate(timeout=20)

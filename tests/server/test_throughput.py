@@ -13,6 +13,8 @@ from telha_queue.server.access import OWNER
 from telha_queue.server.session import Session
 from telha_queue.server.throughput import ThroughputCounter, Totals
 
+pytestmark = pytest.mark.quick
+
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 
 

@@ -47,6 +47,7 @@ def test_altered_token_rejected(tokens: Tokens, change: Callable[[str], str]) ->
         tokens.principal(change(text))
 
 
+@pytest.mark.quick
 def test_revoke_invalidates_token_and_frees_name(tokens: Tokens, directory: Path) -> None:
     text = tokens.create("bob", [ACME], [Permission.READ])
     server = Tokens(directory)
@@ -78,6 +79,7 @@ def test_concurrent_creation_keeps_all_tokens(directory: Path, tokens: Tokens) -
     assert {tokens.principal(text).name for text in secrets} == {f"bob-{number}" for number in range(24)}
 
 
+@pytest.mark.quick
 def test_create_rejects_invalid_arguments(tokens: Tokens) -> None:
     for name, scopes, permissions, expected in [
         ("", [ACME], [Permission.READ], "name"),
@@ -92,6 +94,7 @@ def test_create_rejects_invalid_arguments(tokens: Tokens) -> None:
     assert not tokens.is_enabled
 
 
+@pytest.mark.quick
 def test_create_requires_queue_directory(tmp_path: Path) -> None:
     with pytest.raises(InvalidPath):
         Tokens(tmp_path).create("bob", [ACME], [Permission.READ])

@@ -19,6 +19,8 @@ from telha_queue.wire.messages import CALLS
 from tests.conftest import TIMEOUT_SECS
 from tests.server.conftest import ACME, GLOBEX, Serve
 
+pytestmark = pytest.mark.quick
+
 
 def test_last_slots_reserved_for_other_callers() -> None:
     limiter = WaitLimiter(16)

@@ -108,6 +108,7 @@ def test_due_delayed_job_wakes_one_waiter(fleet: Fleet) -> None:
     assert fleet.wakeup_count == 1
 
 
+@pytest.mark.quick
 def test_job_due_since_ticket_is_not_missed(tmp_path: Path, clock: ManualClock) -> None:
     with Queue.open(tmp_path / "queue", QueueConfig(durability="os"), clock) as queue:
         wakeups = WakeupQueue(queue)
@@ -134,6 +135,7 @@ def test_jobs_due_together_are_all_leased(fleet: Fleet) -> None:
     wait_until(lambda: len(fleet.leased) == 8)
 
 
+@pytest.mark.quick
 def test_prefix_and_exact_kind_use_separate_groups(fleet: Fleet) -> None:
     fleet.wait(4, kinds=[Exact("mail")])
     fleet.wait(1, kinds=["mail"])
@@ -153,6 +155,7 @@ def test_unrelated_traffic_does_not_stall_wakeup_handoff(fleet: Fleet) -> None:
         assert time.monotonic() < start + TIMEOUT_SECS
 
 
+@pytest.mark.quick
 def test_leader_with_newer_ticket_does_not_block_older_ticket(fleet: Fleet) -> None:
     before = fleet.wakeups.ticket(ACME)
     fleet.queue.enqueue(ACME, "x")

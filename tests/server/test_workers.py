@@ -6,15 +6,13 @@ import threading
 import pytest
 
 from telha_queue import Exact, connect, connect_async
-from telha_queue.errors import PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import PermissionDenied
 from telha_queue.render.schedules import schedules
 from telha_queue.render.workers import unserved_kinds
 from telha_queue.reports import WorkerSchedule
 from telha_queue.server.access import Permission
-from telha_queue.server.grpc import dispatcher
 from telha_queue.server.http import workers as routes
 from telha_queue.server.http.schedules import Schedules
-from telha_queue.shared.values import to_fields
 from telha_queue.testing import run_due
 from telha_queue.worker import Permanent, Worker, periodic, task
 from tests.conftest import TIMEOUT_SECS
@@ -57,6 +55,7 @@ def test_token_controls_only_its_own_workers(jobs, client):
     assert jobs.workers() == []
 
 
+@pytest.mark.quick
 def test_full_limits_are_no_kinds_and_those_of_a_shared_worker_are_private(jobs, serve, make_token):
     async def listed_async():
         async with await connect_async(address, token=token) as queue:
@@ -71,7 +70,6 @@ def test_full_limits_are_no_kinds_and_those_of_a_shared_worker_are_private(jobs,
             assert (worker.kinds, worker.full_limits) == (("mail", "zip"), (("processes", 10), ("for zip", 2)))
         [worker] = tenant.workers(ACME)
     assert (worker.kinds, worker.full_limits) == (("mail",), ())
-    assert to_fields(worker) == ("WorkerInfo", *worker)  # the form that an earlier client of an owner decodes
 
 
 def test_tenant_sees_the_batch_sizes_of_its_own_kinds(jobs, serve, make_token):
@@ -108,16 +106,6 @@ def test_tenant_learns_nothing_about_other_tenants(jobs, clock, client):
         with pytest.raises(PermissionDenied):
             tenant.workers(GLOBEX)
         assert operator.workers() == jobs.workers()
-
-
-def test_older_server_is_reported_until_it_is_upgraded(client, monkeypatch):
-    with monkeypatch.context() as patch:
-        patch.setattr(dispatcher, "FEATURES", ["limits"])
-        with client("bob", permissions=[Permission.ADMIN]) as bob:
-            with pytest.raises(UnsupportedByEngine, match="upgrade it"):
-                bob.announce_worker(None, worker_id="w", started_at=0)
-            patch.undo()
-            assert bob.workers() == []
 
 
 def test_http_and_metrics(jobs, clock, http_client, make_token):

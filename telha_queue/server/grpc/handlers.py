@@ -19,7 +19,6 @@ from telha_queue.scope import Scope
 from telha_queue.search import JobFilter
 from telha_queue.server.grpc.caller import DISCONNECT_POLL_SECS, Caller
 from telha_queue.server.session import Jobs
-from telha_queue.shared.older_values import with_older_findings
 from telha_queue.wire import messages
 from telha_queue.wire.jobs import job_message, jobs_message, outcomes_message
 from telha_queue.wire.limits import (
@@ -102,6 +101,7 @@ _ENCODERS: dict[str, Callable[[Any, bool], Any]] = {
     "WeightList": lambda weights, _: weights_message(weights),
     "SettingList": lambda settings, _: settings_message(settings),
     "WorkerList": lambda workers, _: messages.WorkerList(workers=map(worker_message, workers)),
+    "EraseReport": lambda report, _: messages.EraseReport(**report._asdict()),
     "SnapshotReport": lambda report, _: _snapshot_report(report),
 }
 """Keyed by the reply type in jobs.proto. Each takes the method's result and `Caller.as_rows`."""
@@ -207,7 +207,8 @@ def _transact(caller: Caller, request: Any) -> Any:
             name = change.WhichOneof("verb")
             if name is None:
                 raise InvalidArgument("Change.verb must be set")
-            args, kwargs = caller.arguments(getattr(change, name), *OPERATIONS[name].positional)
+            positional = ("scope", "job_id") if name == "record_outcome" else OPERATIONS[name].positional
+            args, kwargs = caller.arguments(getattr(change, name), *positional)
             getattr(transaction, name)(*args, **kwargs)
         for group in request.groups:
             (scope, jobs), _ = caller.arguments(group, "scope", "jobs")
@@ -348,8 +349,7 @@ def _configure(caller: Caller, request: Any) -> Any:
 
 
 def _fsck(caller: Caller, request: Any) -> Any:
-    report = caller.session.fsck(repair=request.repair)
-    return _fsck_report(report if request.any_kind else with_older_findings(report))
+    return _fsck_report(caller.session.fsck(repair=request.repair))
 
 
 def _health(caller: Caller, request: Any) -> Any:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import os
+import threading
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
@@ -39,6 +40,7 @@ from telha_queue.wire.status_codes import code_of, details_of, utf8_safe
 _SPARE_CALLS = 64
 _LINGER_SECS = 0.5
 """At shutdown, the time for clients to disconnect, once no call is being served and no reply is in transit."""
+_HEALTH_POLL_SECS = 0.5
 _LOCAL_SUFFIX = ".local"
 """Appended to the gRPC socket's path to name the local socket."""
 _PREFIX = f"/{SERVICE}/"
@@ -57,7 +59,9 @@ class GrpcListener:
     """Serves `jobs.proto`."""
 
     def __init__(self, sessions: SessionFactory, address: Address, settings: ServerSettings) -> None:
+        self._sessions = sessions
         self._address = address
+        self.exposure = address.exposure
         self._file = None if address.path is None else SocketFile(address.path)
         self._credentials = None if address.path or settings.tls_cert is None else _credentials(settings)
         max_calls = settings.max_connections + _SPARE_CALLS
@@ -88,6 +92,8 @@ class GrpcListener:
         )
         self._sockets: list[LibrarySocket] = []
         self._health = HealthServicer()
+        self._is_ready: bool | None = None
+        self._is_closing = threading.Event()
         add_HealthServicer_to_server(self._health, self._server)
         descriptors: Any = _Descriptors()
         enable_server_reflection((SERVICE, HEALTH_SERVICE, REFLECTION_SERVICE), self._server, descriptors)
@@ -113,8 +119,23 @@ class GrpcListener:
             raise ConfigError(f"cannot listen at {self._address}: {getattr(error, 'strerror', error)}") from None
         self._sockets = [close_in_forks(sock) for sock in bound_to(path_or_port, open_sockets() - earlier)]
         self._health.set("", HealthCheckResponse.SERVING)
-        self._health.set(SERVICE, HealthCheckResponse.SERVING)
+        self._report_readiness()
         self._server.start()
+        threading.Thread(target=self._follow_readiness, name="telha-health", daemon=True).start()
+
+    def _follow_readiness(self) -> None:
+        while not self._is_closing.wait(_HEALTH_POLL_SECS):
+            self._report_readiness()
+
+    def _report_readiness(self) -> None:
+        """Make the service's status agree with /readyz. That of "" is for liveness probes: a restart frees no disk."""
+        try:
+            is_ready = self._sessions.failure is None
+        except JobError:  # the queue is closed, or its owner cannot be reached
+            is_ready = False
+        if is_ready != self._is_ready:  # every `set` sends a message to each watcher
+            self._is_ready = is_ready
+            self._health.set(SERVICE, HealthCheckResponse.SERVING if is_ready else HealthCheckResponse.NOT_SERVING)
 
     def _bind_unix(self, file: SocketFile) -> str:
         with ExitStack() as on_failure:
@@ -136,6 +157,7 @@ class GrpcListener:
 
     def close(self, grace_secs: float) -> None:
         """Stop accepting calls and wait up to `grace_secs` for those that are being served."""
+        self._is_closing.set()
         self._health.enter_graceful_shutdown()
         self._dispatcher.close()  # first, so that cancelled streams see a shutdown and not a client disconnect
         self._sockets.clear()

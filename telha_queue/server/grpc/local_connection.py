@@ -78,7 +78,8 @@ class LocalConnection:
         if call is None:
             raise InvalidArgument(f"unknown call {short_repr(name)}")
         session = self._dispatcher.authenticate(metadata)
-        if name == "Flush" or session.config.durability == "sync":  # let concurrent calls share the fsync
+        # Let concurrent calls share the fsync, and go on during an erase.
+        if name in ("Flush", "Erase") or session.config.durability == "sync":
             self._detach()
         if name == "LeaseStream":
             self._stream = _Stream(self._dispatcher.supplier(call, session, metadata, request), call, self.frames)

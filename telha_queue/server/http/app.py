@@ -20,6 +20,7 @@ from telha_queue.server.address import Exposure
 from telha_queue.server.http import (
     bulk,
     enqueue,
+    erase,
     health,
     limits,
     output,
@@ -61,7 +62,7 @@ def make_app(sessions: SessionFactory, exposure: Exposure, settings: ServerSetti
     app.state.site = site
     app.state.settings = settings
     app.state.streams = output.OutputStreams(settings.max_connections)
-    for module in (work_items, output, workflows, enqueue, bulk, queue, limits, workers, schedules):
+    for module in (work_items, output, workflows, enqueue, bulk, queue, erase, limits, workers, schedules):
         app.include_router(module.router)
     app.include_router(health.router)
     app.router.routes.append(Route("/openapi.json", _openapi))
@@ -101,7 +102,7 @@ async def _openapi(request: Request) -> JSONResponse:
     document = dict(request.app.openapi())
     scheme = {"type": "http", "scheme": "bearer", "description": "A token from `telha token create`."}
     document["components"] = document["components"] | {"securitySchemes": {"token": scheme}}
-    document["security"] = [{"token": []}, {}]  # The empty alternative: local listeners may not require a token.
+    document["security"] = [{"token": []}, {}]  # The empty alternative: a Unix socket requires no token.
     if prefix := prefix_of(request):
         document["servers"] = [{"url": prefix}]
     return JSONResponse(document)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+from collections import Counter
 from collections.abc import Collection, Iterable
 from typing import Annotated
 
@@ -14,9 +16,16 @@ from telha_queue.server.address import Exposure
 from telha_queue.server.session import Session, SessionFactory
 from telha_queue.wire.headers import token_of
 
-COOKIE = "telha_token"
-"""Cookie that replaces the Authorization header after a dashboard sign-in."""
 _SESSION = "telha.session"
+
+
+def cookie_name(request: Request) -> str:
+    """Return the name of the cookie that replaces the Authorization header after a dashboard sign-in.
+
+    Browsers share cookies among a host's ports. With one name, signing in to a server would sign out of the others.
+    """
+    port = re.search(r":([0-9]{1,5})$", request.headers.get("host", ""))
+    return f"telha_token_{port[1]}" if port else "telha_token"
 
 
 class Authenticator:
@@ -24,7 +33,7 @@ class Authenticator:
 
     def __init__(self, sessions: SessionFactory, exposure: Exposure) -> None:
         self.sessions = sessions
-        self._exposure = exposure
+        self.exposure = exposure
         self.is_closing = False
         """True once shutdown has begun. Streaming responses then end."""
 
@@ -36,8 +45,11 @@ class Authenticator:
         """Return the caller's session. Raises Unauthenticated, or TooBusy during shutdown."""
         if self.is_closing:
             raise TooBusy("this server is stopping")
-        token = token_of(request.headers)
-        return self.sessions.open(request.cookies.get(COOKIE) if token is None else token, self._exposure)
+        token, cookie = token_of(request.headers), request.cookies.get(cookie_name(request))
+        # An anonymous server ignores the cookie, which can only be left over from an earlier server at this port.
+        if token is None and cookie is not None and not self.sessions.admits_anonymous(self.exposure):
+            token = cookie
+        return self.sessions.open(token, self.exposure)
 
     async def session_async(self, request: Request) -> Session:
         """Like `session`, but does not block the event loop while a database is unreachable."""
@@ -62,6 +74,13 @@ async def authenticate(request: Request) -> Session:
 
 CurrentSession = Annotated[Session, Depends(authenticate)]
 """Route parameter type that injects the caller's session."""
+
+
+def refuse_repeats(names: Iterable[str], repeatable: Collection[str]) -> None:
+    """Raise InvalidArgument for a repeated parameter. Using only one value of a filter would select other jobs."""
+    for name, count in Counter(names).items():
+        if count > 1 and name not in repeatable:
+            raise InvalidArgument(f"query parameter {short_repr(name)} is given {count} times; give it one value")
 
 
 def check_parameters(names: Iterable[str], allowed: Collection[str]) -> None:

@@ -13,7 +13,7 @@ from telha_queue.render import describe, scopes
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
-from telha_queue.server.http.filters import Filter, KindPrefix
+from telha_queue.server.http.filters import KIND_RULE, Filter, Kind
 from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.previews import MAX_JOBS, batch_of
 from telha_queue.server.session import Session
@@ -24,8 +24,8 @@ router = APIRouter(route_class=ApiRoute, prefix="/v1/bulk", tags=["bulk actions"
 class BulkFilter(Filter, models.RequestBody):
     """Selects the jobs that satisfy every field that is set."""
 
-    kind: KindPrefix | Annotated[list[KindPrefix], Field(min_length=1)] | None = Field(
-        None, description="A kind prefix, or a list of them."
+    kind: Kind | Annotated[list[Kind], Field(min_length=1)] | None = Field(
+        None, description=f"{KIND_RULE} May be a list."
     )
 
 
@@ -89,6 +89,7 @@ def _run(session: Session, action: str, body: BulkRequest) -> JSONResponse:
             "skipped": result.skipped - report.uncounted,
             **({"reasons": report.reasons} if report.reasons else {}),
             **({"uncounted": report.uncounted} if report.uncounted else {}),
+            **({"workflows": report.workflows} if report.workflows else {}),
             "preview": result.preview,
             "next": result.next,
             "groups": [

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
 from typing import Annotated, Any
 from uuid import UUID
 
-from fastapi import APIRouter, Body
+from fastapi import APIRouter, Body, Query
 from pydantic import WrapValidator
 from starlette.responses import JSONResponse
 
@@ -22,7 +23,7 @@ from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors, status_of
 from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.session import Session, serve_call
-from telha_queue.worker.codecs.job_fields import job_of
+from telha_queue.tasks.codecs.job_fields import job_of
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["work items"])
 
@@ -31,7 +32,10 @@ _UNPARSED = WrapValidator(lambda value, _: value)
 Item = Annotated[models.NewWorkItem, _UNPARSED, Body()]
 Items = Annotated[
     list[Annotated[models.NewWorkItem | Any, _UNPARSED]],
-    Body(max_length=MAX_BATCH_JOBS, description="The jobs. An item that is not a valid job gets an error outcome."),
+    Body(max_length=MAX_BATCH_JOBS, description="The jobs."),
+]
+Atomic = Annotated[
+    bool, Query(description="If false, store the valid items and answer 200, with an error outcome for each other one.")
 ]
 Outcome = JobRecord | JobError
 Batch = dict[int, JobSpec]
@@ -61,13 +65,40 @@ def enqueue(session: CurrentSession, body: Item) -> JSONResponse:
         raise
 
 
-@router.post("/bulk/enqueue", response_model=models.EnqueueOutcomes, responses=openapi_errors(413))
-def bulk_enqueue(session: CurrentSession, items: Items) -> JSONResponse:
+@router.post("/bulk/enqueue", response_model=models.EnqueueOutcomes, responses=openapi_errors(404, 409, 413, 429))
+def bulk_enqueue(session: CurrentSession, items: Items, atomic: Atomic = True) -> JSONResponse:
     """Enqueue up to 1,000 jobs, and return one outcome for each, in order.
 
-    A rejected item does not affect the others, and the status is 200 nevertheless: check `failed`. Requires `enqueue`.
+    If any item is rejected, nothing is stored, unless `atomic` is false. Requires `enqueue`.
     """
     session.principal.require_operation("enqueue_many")  # Otherwise each item would be refused, with status 200.
+    if atomic:
+        outcomes: Sequence[Outcome] = serve_call(session, _enqueue_all, session, items, sends_records=False)
+    else:
+        outcomes = _enqueue_valid(session, items)
+    entries = [_outcome_json(index, outcome) for index, outcome in enumerate(_within_limit(outcomes))]
+    statuses = [entry["status"] for entry in entries]
+    created, existing = statuses.count(201), statuses.count(200)
+    return JSONResponse(
+        {"created": created, "existing": existing, "failed": len(entries) - created - existing, "outcomes": entries}
+    )
+
+
+def _enqueue_all(session: Session, items: Sequence[object]) -> list[JobRecord]:
+    """Store every item or none. This takes a transaction, because the items may be in several scopes."""
+    with session.transaction() as transaction:
+        for index, item in enumerate(items):
+            try:
+                scope, spec = _job_of(session, item)
+                transaction.enqueue_many(scope, [spec])
+            except JobError as error:
+                error.args = (f"item {index}: {str(error).removeprefix('job 0: ')}",)
+                raise
+    return transaction.jobs
+
+
+def _enqueue_valid(session: Session, items: Sequence[object]) -> list[Outcome]:
+    """Store the items that are accepted, and return the error of each other one."""
     outcomes: dict[int, Outcome] = {}
     by_scope: dict[Scope, Batch] = {}
     for index, item in enumerate(items):
@@ -81,13 +112,7 @@ def bulk_enqueue(session: CurrentSession, items: Items) -> JSONResponse:
     for scope, specs in by_scope.items():
         for batch in _split_by_size(specs):
             outcomes.update(zip(batch, _enqueue_batch(session, scope, batch), strict=True))
-    bounded = _within_limit(outcomes[index] for index in range(len(items)))
-    entries = [_outcome_json(index, outcome) for index, outcome in enumerate(bounded)]
-    statuses = [entry["status"] for entry in entries]
-    created, existing = statuses.count(201), statuses.count(200)
-    return JSONResponse(
-        {"created": created, "existing": existing, "failed": len(entries) - created - existing, "outcomes": entries}
-    )
+    return [outcomes[index] for index in range(len(items))]
 
 
 def _job_of(session: Session, item: object) -> tuple[Scope, JobSpec]:
@@ -95,8 +120,18 @@ def _job_of(session: Session, item: object) -> tuple[Scope, JobSpec]:
         raise item
     if not isinstance(item, dict):
         raise InvalidArgument(f'a job must be a JSON object, such as {{"kind": "mail"}}, not {short_repr(item)}')
+    if _has_finished(item.get("source") or {}):
+        raise InvalidArgument(
+            "source: this exported job has finished, and would run again; import it with telha jobs enqueue --jsonl, "
+            "which keeps its outcome, or remove source to run it again"
+        )
     scope, spec = job_of(item, {})
     return session.principal.scope_or_default(scope) or Scope.SYSTEM, spec
+
+
+def _has_finished(source: dict[str, Any]) -> bool:
+    """An export adds the finished jobs that the selected ones depend on, so the caller may not expect them."""
+    return "job_id" in source and source.get("state") in ("completed", "dead") and source.get("retry") is not True
 
 
 def _name_dependency(error: JobNotFound, scope: Scope) -> None:
@@ -118,8 +153,9 @@ def _split_by_size(specs: Batch) -> Iterator[Batch]:
 
 def _enqueue_batch(session: Session, scope: Scope, batch: Batch) -> list[Outcome]:
     """Return an outcome for each job, even if the write fails: other batches may be stored already."""
+    enqueue_valid = partial(session.enqueue_many, atomic=False)
     try:
-        outcomes = serve_call(session, session.enqueue_many, scope, [*batch.values()], sends_records=False)
+        outcomes = serve_call(session, enqueue_valid, scope, [*batch.values()], sends_records=False)
     except JobError as error:
         DENIAL_LOG.record(error)
         return [error] * len(batch)

@@ -60,6 +60,8 @@ class Refusal(BaseModel):
 
 def status_of(error: JobError) -> int:
     """Return the HTTP status code for a queue error."""
+    if getattr(error, "outcome", "none") == "unknown":
+        return 500  # not 503, which invites clients and proxies to repeat a write that may have been applied
     return next((code for kind, code in _STATUS_CODES if isinstance(error, kind)), 500)
 
 

@@ -20,7 +20,8 @@ from telha_queue.search import SEARCH_FIELDS, JobFilter
 from telha_queue.server.http.models import AnyStatus
 from telha_queue.server.session import Session
 
-KindPrefix = Annotated[str, Field(min_length=1, max_length=MAX_KIND_BYTES)]
+Kind = Annotated[str, Field(min_length=1, max_length=MAX_KIND_BYTES)]
+KIND_RULE = "A kind, or a prefix that ends in `:` or `.`."
 Text = Annotated[str, Field(min_length=1)]
 _TIME = "A duration before now (`5m`, `1h`, `7d`), ISO 8601, or microseconds since the Unix epoch."
 
@@ -48,6 +49,8 @@ class Filter(BaseModel):
     idempotency_key: Text | None = Field(
         None, description="The last job enqueued with this key in each scope. Covers archived jobs."
     )
+    parent: Text | None = Field(None, description="The id of a workflow, for its children by step and position.")
+    step: Text | None = Field(None, description="With `parent`, the number or name of a gather.")
     retrying: bool = Field(False, description="Only pending and leased jobs whose last attempt has failed.")
     signal: Text | None = Field(None, description="Only workflows that wait for a signal with exactly this name.")
 

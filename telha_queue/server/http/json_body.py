@@ -7,6 +7,7 @@ can hold.
 
 from __future__ import annotations
 
+import codecs
 import json
 import re
 from collections import deque
@@ -14,11 +15,11 @@ from collections.abc import Callable, Iterator
 from enum import Enum, auto
 from typing import Any
 
+from telha_queue._internal.json_objects import LongNumber, parse_number
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import MAX_DEPENDENCIES
-from telha_queue.worker.codecs import JSON
-from telha_queue.worker.codecs.job_fields import EncodedJson
+from telha_queue.tasks.codecs.job_fields import EncodedJson, encode_parsed
 
 MAX_TEXT_CHARS = 16 * 1024
 """The longest string outside a payload. No valid field has more than 4 KiB."""
@@ -27,8 +28,10 @@ MAX_VALUES = MAX_DEPENDENCIES + 200
 _MAX_LIST_VALUES = 40 * MAX_BATCH_JOBS
 """Values in a whole list, apart from ids. A job with every field and header has 37."""
 _ID_CHARS = 32
+_SOURCE_FIELDS = "job_id", "state", "retry"
 _WINDOW_BYTES = 8 * 1024
 """The most text that `json.loads` gets at once."""
+_decode = json.JSONDecoder(parse_float=parse_number).decode
 
 
 def _container_pattern(depth: int) -> bytes:
@@ -42,7 +45,6 @@ _SHALLOW = b"%s|%s" % (_STRING, _container_pattern(6))
 _SMALL_VALUE = re.compile(_SHALLOW)
 _SMALL_ITEMS = re.compile(rb'(?:[^\[\]{}",]*+(?:(?:%s)[^\[\]{}",]*+)*,)+' % _SHALLOW)
 _SCALAR = re.compile(rb'[^\[\]{}",:\s]*')
-_BOMS = re.compile(rb"\A(?:\xef\xbb\xbf)+")
 _CONTINUATION_BYTES = bytes(range(0x80, 0xC0))
 _SPACE = re.compile(rb"[ \t\r\n]*")
 _STRING_PIECE = re.compile(
@@ -62,6 +64,8 @@ class Role(Enum):
     """As PAYLOAD, but convert a long string too."""
     IGNORED = auto()
     """Check its syntax, and replace it with null."""
+    SOURCE = auto()
+    """Check its syntax, and keep only the scalars among `_SOURCE_FIELDS`, if it is an object."""
 
 
 Path = tuple[str | int, ...]
@@ -104,14 +108,10 @@ class _Large:
 
 class _Reader:
     def __init__(self, body: bytes) -> None:
-        encoding = json.detect_encoding(body)
-        try:
-            text = None if encoding.startswith("utf-8") else body.decode(encoding)
-        except UnicodeDecodeError as error:
-            message = f"invalid {error.encoding.upper()} at byte {error.start}; send UTF-8"
-            raise json.JSONDecodeError(message, "", 0) from None
-        self._data = _BOMS.sub(b"", body if text is None else text.encode())
+        self._data = body.removeprefix(codecs.BOM_UTF8)
         self._at = 0
+        if (at := self._data.find(b"\0")) >= 0:  # in UTF-16 or UTF-32, which would otherwise seem a syntax error
+            raise self._error("a NUL byte; send the body as UTF-8", at)
 
     def value(self) -> Any:
         """Read the next value: a Python value, `_Text` or `_Large`."""
@@ -171,7 +171,7 @@ class _Reader:
 
     def _load(self, text: bytes) -> Any:
         try:
-            return json.loads(text.decode(errors="surrogatepass"))
+            return _decode(text.decode(errors="surrogatepass"))
         except json.JSONDecodeError as error:
             offset = len(error.doc[: error.pos].encode(errors="surrogatepass"))
             raise self._error(error.msg.removesuffix(" at"), offset - len(text)) from None
@@ -224,12 +224,17 @@ class _Builder:
         if role is Role.IGNORED:
             _encode(value)
             return None
+        if role is Role.SOURCE:
+            pairs = _items(value) if isinstance(value, (list, dict, _Large)) else ()
+            return {key: item for key, item in pairs if key in _SOURCE_FIELDS and isinstance(item, (str, bool))}
         if isinstance(value, _Text):
             if role is Role.JSON_PAYLOAD:
                 return _encode(value)
             if role is Role.FIELD and sum(map(len, value.pieces)) > MAX_TEXT_CHARS:
                 raise InvalidArgument(f"{_label(path)}: a string must have at most {MAX_TEXT_CHARS} characters")
             return "".join(value.pieces)
+        if isinstance(value, LongNumber):
+            return float(value) if role is Role.FIELD else _encode(value)
         if not isinstance(value, (list, dict, _Large)):
             return value
         if role is not Role.FIELD:
@@ -291,7 +296,7 @@ class _Writer:
 
     def _encoded(self, value: Any) -> bytes:
         try:
-            return JSON.encode_result(value)
+            return encode_parsed(value)
         except InvalidArgument as error:  # Raised later, because it must not affect the other jobs of a list.
             self.error = str(error)
             return b""

@@ -48,6 +48,7 @@ class HttpListener:
     ) -> None:
         """`grpc_addresses` returns the addresses to suggest to a gRPC client that connects here by mistake."""
         self._address = address
+        self.exposure = address.exposure
         self._file = None if address.path is None else SocketFile(address.path)
         self._header_secs = settings.header_secs
         tls = None if address.path or address.is_proxied else _ssl_context_factory(settings)

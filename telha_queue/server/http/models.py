@@ -23,7 +23,7 @@ from telha_queue.job import MAX_DEPENDENCIES, Unique
 from telha_queue.limits import MAX_BUDGET, MAX_COST, MAX_LIMIT_JOBS, MAX_LIMIT_NAME_BYTES, MAX_RATE_COUNT, MAX_WEIGHT
 from telha_queue.render.parse import unique_of
 from telha_queue.server.http.errors import Refusal
-from telha_queue.worker.codecs.job_fields import EncodedJson, check_names
+from telha_queue.tasks.codecs.job_fields import EncodedJson, check_names
 
 State = Literal["pending", "leased", "completed", "dead"]
 Status = Literal["runnable", "running", "done", "failed"]
@@ -155,6 +155,11 @@ class BulkResult(BaseModel):
     skipped: int = Field(description="Previewed or matching jobs that had changed, or could not be changed.")
     reasons: dict[str, int] = Field({}, description="The jobs skipped for workflows or on_dead, by reason, if any.")
     uncounted: int = Field(0, description="The jobs in `reasons` that `matched` and `skipped` omit, to fit `limit`.")
+    workflows: dict[str, int] = Field(
+        {},
+        description="For a retry, the workflows above the matches, if any: `retried` with them; left dead for "
+        "`dead_children`, `cancelled`, `own_error`, `deferred` or `replaced`; or `gone_on` without them.",
+    )
     preview: str | None = Field(description="The token that confirms this dry run; null if it was not a dry run.")
     next: str | None = Field(description="Cursor to pass as `after` if `limit` was reached; null when finished.")
     groups: list[BulkGroup] = Field(description="The matches by scope and kind, for the first 1,000 such pairs.")
@@ -236,7 +241,9 @@ class NewWorkItem(Payload):
     )
     group: str | None = Field(None, min_length=1, max_length=MAX_GROUP_BYTES, description="Used by limits by group.")
     cost: int | None = Field(1, ge=0, le=MAX_COST, description=_COST)
-    source: Any = Field(None, description="Ignored. `telha jobs export` describes the original job here.")
+    source: Any = Field(
+        None, description="`telha jobs export` describes the original job here. Ignored, unless that job has finished."
+    )
 
 
 class Stored(WorkItem):

@@ -17,7 +17,7 @@ from starlette.types import Receive, Scope, Send
 
 from telha_queue.errors import JobError
 from telha_queue.facade.hints import HintedPauses
-from telha_queue.output import MAX_POSITION, Item, OutputReader, Reset, json_line
+from telha_queue.output import MAX_POSITION, Item, OutputDiscarded, OutputReader, Reset, json_line
 from telha_queue.server.http.auth import CurrentSession, session_of
 from telha_queue.server.http.errors import job_error_response, openapi_errors
 from telha_queue.server.http.methods import IS_HEAD
@@ -106,6 +106,8 @@ class _Stream(StreamingResponse):
                 self._has_ended = True
         except JobError as error:
             chunk, self._has_ended = b"event: error\ndata: %b\n\n" % bytes(job_error_response(error).body), True
+            if isinstance(error, OutputDiscarded):  # a client that reconnects continues after the gap
+                chunk = b"id: %d\n%b" % (error.after, chunk)
         return chunk, time.thread_time() - started
 
 

@@ -9,18 +9,19 @@ from fastapi import APIRouter, Query
 from starlette.responses import JSONResponse
 
 from telha_queue.errors import InvalidArgument
+from telha_queue.job import Exact, is_prefix
 from telha_queue.render import counts, pauses
 from telha_queue.render.internal import without_internal
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
-from telha_queue.server.http.filters import KindPrefix, scope_of, selected_scopes
+from telha_queue.server.http.filters import KIND_RULE, Kind, scope_of, selected_scopes
 from telha_queue.server.http.paging import PageRows, Start, paged
 from telha_queue.server.http.route import ApiRoute
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["queue"])
 
-KindPrefixes = Annotated[list[KindPrefix], Query(description="Kind prefix; may be repeated.")]
+Kinds = Annotated[list[Kind], Query(description=f"{KIND_RULE} May be repeated.")]
 ScopeName = Annotated[
     str | None, Query(description="`system`, a tenant UUID, `tenant/space` or a name. Defaults to all accessible.")
 ]
@@ -59,7 +60,7 @@ def count(
 def ready_count(
     session: CurrentSession,
     scope: ScopeName = None,
-    kind: KindPrefixes = [],  # noqa: B006  # FastAPI copies it
+    kind: Kinds = [],  # noqa: B006  # FastAPI copies it
     start: Start = 0,
     limit: PageRows = None,
 ) -> JSONResponse:
@@ -68,7 +69,8 @@ def ready_count(
     The count is exact. Its cost can grow with the number of pending jobs. `limit` pages `kinds`.
     Requires `read:work_item`.
     """
-    by_kind = without_internal(session).ready_counts_by_kind(scope_of(session, scope), kind or None)
+    kinds = [each if is_prefix(each) else Exact(each) for each in kind]
+    by_kind = without_internal(session).ready_counts_by_kind(scope_of(session, scope), kinds or None)
     page, cursor = paged(by_kind.items(), start, limit)
     return JSONResponse({"ready": sum(by_kind.values()), "kinds": dict(page), **cursor})
 

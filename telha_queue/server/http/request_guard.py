@@ -75,7 +75,8 @@ class RequestGuard:
         try:
             if self._checks_host and scope["path"] not in PROBES:
                 self._check_host_and_origin(request)
-            check_field_count("query string", scope["query_string"])
+            if scope["query_string"].count(b"&") >= MAX_FIELDS:  # A parsed field takes about 200 bytes.
+                raise InvalidArgument(f"the query string has more than {MAX_FIELDS} fields")
             body = await self._read_body(request, upload)
         except PayloadTooLarge as error:
             await self._reject_upload(error, upload, _with_default_headers(send))
@@ -146,12 +147,6 @@ class RequestGuard:
         except Unauthenticated:
             return min(self._max_bytes, MAX_UNAUTHENTICATED_BYTES)
         return self._max_bytes
-
-
-def check_field_count(label: str, encoded: bytes) -> None:
-    """Raise InvalidArgument if URL-encoded data has too many fields. A parsed field takes about 200 bytes."""
-    if encoded.count(b"&") >= MAX_FIELDS:
-        raise InvalidArgument(f"the {label} has more than {MAX_FIELDS} fields")
 
 
 class _Upload:

@@ -5,9 +5,10 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable, Coroutine
-from typing import Any
+from typing import Any, get_origin
 
 from fastapi.routing import APIRoute
+from pydantic.fields import FieldInfo
 from starlette.concurrency import run_in_threadpool
 from starlette.exceptions import HTTPException
 from starlette.requests import Request
@@ -15,7 +16,7 @@ from starlette.responses import Response
 
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.server.http import json_body
-from telha_queue.server.http.auth import authenticate, check_parameters
+from telha_queue.server.http.auth import authenticate, check_parameters, refuse_repeats
 from telha_queue.server.http.json_body import Path, Role
 
 _INLINE_BYTES = 4096
@@ -25,7 +26,7 @@ _ROLES: dict[Path, Role] = {
     ("payload",): Role.PAYLOAD,
     ("payload_base64",): Role.PAYLOAD,
     ("payload_json",): Role.JSON_PAYLOAD,
-    ("source",): Role.IGNORED,
+    ("source",): Role.SOURCE,
 }
 
 
@@ -35,13 +36,15 @@ class ApiRoute(APIRoute):
     def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
         """Wrap FastAPI's handler."""
         handler = super().get_route_handler()
-        allowed: list[str] = []
+        allowed: dict[str, FieldInfo] = {}
         for field in self.dependant.query_params:  # a model stands for its fields
-            allowed += getattr(field.field_info.annotation, "model_fields", [field.alias])
+            allowed |= getattr(field.field_info.annotation, "model_fields", {field.alias: field.field_info})
+        repeatable = [name for name, info in allowed.items() if get_origin(info.annotation) is list]
 
         async def handle(request: Request) -> Response:
             await authenticate(request)
             check_parameters(request.query_params, allowed)
+            refuse_repeats((name for name, _ in request.query_params.multi_items()), repeatable)
             bounded = _BoundedRequest(request.scope, request.receive)
             content_type = request.headers.get("content-type") or None
             # Versions of FastAPI without that attribute read a body without a content type as JSON.

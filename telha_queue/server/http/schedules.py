@@ -9,7 +9,6 @@ from pydantic import BaseModel, Field
 from starlette.responses import JSONResponse
 
 from telha_queue import schedules
-from telha_queue._internal.named_tuples import field_names
 from telha_queue.config import MAX_ATTEMPTS, MAX_GROUP_BYTES, MAX_KIND_BYTES, MAX_SECS
 from telha_queue.job import JobSpec
 from telha_queue.limits import MAX_COST
@@ -17,6 +16,7 @@ from telha_queue.render import describe
 from telha_queue.render import schedules as periodic
 from telha_queue.schedules import report
 from telha_queue.schedules.listing import find_schedules, read_schedules
+from telha_queue.schedules.record import MAX_NAME_BYTES
 from telha_queue.scope import Scope
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
@@ -26,8 +26,7 @@ from telha_queue.server.http.paging import PageRows, Start, paged
 from telha_queue.server.http.queue import ScopeName
 from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.session import Session
-from telha_queue.worker.codecs.job_fields import PAYLOAD_FIELDS, payload_of
-from telha_queue.worker.scheduling.schedule_record import MAX_NAME_BYTES
+from telha_queue.tasks.codecs.job_fields import PAYLOAD_FIELDS, payload_of
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1/schedules", tags=["schedules"], responses=openapi_errors())
 
@@ -235,7 +234,7 @@ def _scope(session: Session, text: str | None) -> Scope:
 def _given(body: ScheduleChanges) -> tuple[dict[str, Any], dict[str, Any]]:
     """Return the fields of the job and of the timing that a request sets."""
     given = {name: getattr(body, name) for name in body.model_fields_set}
-    job = {name: given[name] for name in field_names(JobSpec) if name in given}
+    job = {name: given[name] for name in JobSpec._fields if name in given}
     if given.keys() & PAYLOAD_FIELDS:
         job["payload"] = payload_of(given)
     if body.unique is not None:

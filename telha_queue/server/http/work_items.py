@@ -19,11 +19,12 @@ from telha_queue.queue import MAX_LIST
 from telha_queue.render import describe, lookup, parse, waiting
 from telha_queue.render.paging import JobPage, jobs_within_budget
 from telha_queue.render.workflows import wait_of
+from telha_queue.repair import predict_outcomes_by_id
 from telha_queue.scope import Scope
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
-from telha_queue.server.http.filters import KindPrefix, Listing, key_of, keyed_page
+from telha_queue.server.http.filters import KIND_RULE, Kind, Listing, key_of, keyed_page
 from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.session import Session
 from telha_queue.workflows import parent_id
@@ -44,8 +45,16 @@ _EMPTY_RESPONSE: dict[str, Any] = {"description": "The job has no result."}
 class ListQuery(Listing):
     """The query parameters of a job list."""
 
-    kind: list[KindPrefix] = Field([], description="Kind prefix; may be repeated.")
+    kind: list[Kind] = Field([], description=f"{KIND_RULE} May be repeated.")
     limit: int = Field(100, ge=1, le=MAX_LIST)
+
+
+class RetriedWorkItem(models.WorkItem):
+    """A job that has just been retried."""
+
+    workflows: dict[str, int] = Field(
+        {}, description="The workflows above it by outcome, if any, as for a bulk retry. Requires `read:work_item`."
+    )
 
 
 @router.get("", response_model=models.WorkItems, responses=openapi_errors())
@@ -106,10 +115,10 @@ def dependents(
     )
 
 
-@router.post("/{job_id}/retry", response_model=models.WorkItem, responses=openapi_errors(404, 409))
+@router.post("/{job_id}/retry", response_model=RetriedWorkItem, responses=openapi_errors(404, 409))
 def retry(session: CurrentSession, job_id: JobId) -> JSONResponse:
     """Requeue a dead job and reset its attempt count. Does not wait for the job to run. Requires `write:work_item`."""
-    return job_response(session.retry(*locate_job(session, job_id), actor=session.principal.name))
+    return retry_response(session, job_id, session.retry)
 
 
 @router.post("/{job_id}/cancel", response_model=models.WorkItem, responses=openapi_errors(404, 409))
@@ -146,6 +155,14 @@ def download_response(data: bytes | None) -> Response:
     if data is None:
         return Response(status_code=204)
     return Response(data, media_type=_OCTET_STREAM, headers={"Content-Disposition": "attachment"})
+
+
+def retry_response(session: Session, job_id: str, retry: Callable[..., JobRecord]) -> JSONResponse:
+    """Pass a job's scope and id to `retry`, and return a `RetriedWorkItem`."""
+    scope, uuid = locate_job(session, job_id)
+    workflows = predict_outcomes_by_id(session, scope, uuid)
+    job = retry(scope, uuid, actor=session.principal.name)
+    return JSONResponse(describe.as_json(job, job.scope) | ({"workflows": workflows} if workflows else {}))
 
 
 def job_response(job: JobRecord) -> JSONResponse:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Path, Query
@@ -21,12 +22,12 @@ from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.http.work_items import (
     BINARY_RESPONSE,
     JobId,
+    RetriedWorkItem,
     download_response,
     find_job,
-    job_response,
-    locate_job,
+    retry_response,
 )
-from telha_queue.workflows import retry_from, send_signal
+from telha_queue.workflows import count_children, retry_from, send_signal
 from telha_queue.workflows.status import read_children, read_status, read_value
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1/work-items/{job_id}", tags=["workflows"])
@@ -160,6 +161,17 @@ class WorkflowChildren(BaseModel):
     next: int | None = Field(description="Pass as `start` for the next page; null on the last page.")
 
 
+class WorkflowCounts(BaseModel):
+    """The children of a workflow by state."""
+
+    pending: int = Field(description="Includes children that are not yet enqueued.")
+    leased: int
+    completed: int
+    dead: int
+    total: int
+    counted_at: int = Field(description="In the past for an open gather of more than 1,000 children.")
+
+
 class NewSignal(models.RequestBody):
     """A signal to send."""
 
@@ -221,13 +233,27 @@ def children(
     return JSONResponse(workflows.children_as_json(read_children(session, job, number, start, limit), job.scope))
 
 
-@router.post("/steps/{number}/retry", response_model=models.WorkItem, responses=openapi_errors(404, 409))
+@router.get("/counts", response_model=WorkflowCounts, responses=openapi_errors(404))
+def counts(
+    session: CurrentSession,
+    job_id: JobId,
+    step: Annotated[str | None, Query(min_length=1, description="A gather's number or name. Defaults to all.")] = None,
+) -> JSONResponse:
+    """Count a workflow's children by state. To list them, pass `parent` to `/v1/work-items`.
+
+    Requires `read:work_item`.
+    """
+    gather = None if step is None else parse.step_of(step)
+    return JSONResponse(count_children(session, find_job(session, job_id), gather).as_json())
+
+
+@router.post("/steps/{number}/retry", response_model=RetriedWorkItem, responses=openapi_errors(404, 409))
 def retry_from_step(session: CurrentSession, job_id: JobId, number: StepNumber) -> JSONResponse:
     """Requeue a dead workflow, so that this step and all later ones run again.
 
     Requires `read:work_item` and `write:work_item`.
     """
-    return job_response(retry_from(session, *locate_job(session, job_id), number, actor=session.principal.name))
+    return retry_response(session, job_id, partial(retry_from, session, step=number))
 
 
 @router.post(

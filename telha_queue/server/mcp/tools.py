@@ -12,17 +12,17 @@ from typing import Any, NamedTuple
 from pydantic import BaseModel, Field
 
 from telha_queue.causes import cause_of
-from telha_queue.errors import InvalidArgument, UnsupportedByEngine
+from telha_queue.errors import InvalidArgument
 from telha_queue.facade import framework_tasks
 from telha_queue.facade.operations import OPERATIONS
 from telha_queue.job import JobRecord
 from telha_queue.render import counts, describe, limits, lookup, parse, pauses, waiting, workflows
 from telha_queue.render.internal import without_internal
 from telha_queue.render.text import clipped, iso_time, printable
-from telha_queue.scope import Scope
+from telha_queue.repair import predict_outcomes_by_id
 from telha_queue.search import MAX_SCANNED_JOBS
 from telha_queue.server.access import OWNER, Permission, Principal
-from telha_queue.server.http.filters import Listing, scope_of, selected_scopes
+from telha_queue.server.http.filters import KIND_RULE, Listing, scope_of, selected_scopes
 from telha_queue.server.http.models import Closed
 from telha_queue.server.session import Session
 from telha_queue.workflows import parent_id
@@ -69,7 +69,7 @@ _TIME_FIELDS = ("created_at", "ended_at", "not_before", "at", "until", "started_
 class ListWorkItems(Listing, Closed):
     """Filters for listing jobs."""
 
-    kind: str | None = Field(None, description="Kind prefix.")
+    kind: str | None = Field(None, description=KIND_RULE)
     limit: int = Field(20, ge=1, le=MAX_ITEMS)
 
 
@@ -152,7 +152,7 @@ def count_work_items(session: Session, args: Counts) -> dict[str, Any]:
     has_more = end < max(len(scopes), len(paused))
     return {
         "total": counts.by_state_name(without_internal(session).counts(scope_filter)),
-        "ready": _ready_count(session, scope_filter),
+        "ready": without_internal(session).ready_count(scope_filter),
         "scopes": [counts.as_json(row, None) for row in counts.of_scopes(session, scopes[start:end], session.now_us())],
         "paused": [_with_iso_times(pauses.as_json_of(pause)) for pause in paused[start:end]],
         "limits": [limits.as_json_of(limit) for limit in session.limits()],
@@ -164,7 +164,9 @@ def count_work_items(session: Session, args: Counts) -> dict[str, Any]:
 def retry_work_item(session: Session, args: OneWorkItem) -> dict[str, Any]:
     """Requeue a dead job and return it."""
     job_id = parse.job_id_of(args.text())
-    return _job_fields(session.retry(session.scope_of_job(job_id), job_id), _SUMMARY_FIELDS)
+    scope = session.scope_of_job(job_id)
+    workflows = predict_outcomes_by_id(session, scope, job_id)
+    return _job_fields(session.retry(scope, job_id), _SUMMARY_FIELDS) | ({"workflows": workflows} if workflows else {})
 
 
 TOOLS = {
@@ -209,13 +211,6 @@ def allowed_tools(principal: Principal) -> dict[str, Tool]:
         for name, tool in TOOLS.items()
         if principal.may(tool.operation) and (tool.permission is Permission.READ or principal is not OWNER)
     }
-
-
-def _ready_count(session: Session, scope: Scope | None) -> int | None:
-    try:
-        return without_internal(session).ready_count(scope)
-    except UnsupportedByEngine:  # `telha mcp` may be connected to an older server
-        return None
 
 
 def _workflow_fields(job: JobRecord, status: workflows.WorkflowStatus | None) -> dict[str, Any]:

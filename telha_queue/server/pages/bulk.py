@@ -2,20 +2,23 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any, NamedTuple
 from uuid import UUID
 
 from telha_queue.bulk import ACTIONS, count_all
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument, short_repr
-from telha_queue.job import JobRecords
+from telha_queue.job import JobRecords, JobState
 from telha_queue.render import parse
 from telha_queue.render.describe import PAST_TENSES
 from telha_queue.render.schedules import cancellation_warning
+from telha_queue.repair import predict_outcomes
 from telha_queue.search import JobFilter
 from telha_queue.server.pages.context import ACTOR, BULK_ACTIONS, Page, PageContext, Redirect, local_url
 from telha_queue.server.pages.forms import SELECTED
 from telha_queue.server.pages.query import READY, Query, filter_of, query_of
+from telha_queue.server.pages.retry_notes import encode_ancestors, retry_notes
 from telha_queue.server.previews import MAX_JOBS, Batch, BatchResult, batch_of
 
 PARAMETERS = ("count", "after", "resume", "preview", "next")
@@ -56,9 +59,9 @@ def preview(ctx: PageContext) -> Page:
             "which": run.which,
             "as_of_us": run.batch.as_of_us,
             "report": report,
-            "warning": cancellation_warning(action, report),
             "groups": sorted(report.groups.items(), key=lambda group: -group[1]),
             "has_more": run.has_more,
+            "notes": retry_notes(ctx, _sample(ctx, run), report.matched) if action == "retry" else [],
             "confirm": ctx.link(f"/bulk/{action}", **run.query, preview=run.result.preview, next=ctx.param("next")),
             "back": _return_link(ctx, action),
         },
@@ -92,6 +95,7 @@ def preview_selected(ctx: PageContext) -> Page:
             "states": ACTIONS[action].states,
             "selected": len(job_ids),
             "report": report,
+            "notes": retry_notes(ctx, report.first, report.matched) if action == "retry" else [],
             "warning": cancellation_warning(action, report),
             "confirm": ctx.link(f"/bulk/{action}/selected", **matched, preview=result.preview, next=ctx.param("next")),
             "back": _return_link(ctx, action),
@@ -106,20 +110,15 @@ def confirm_selected(ctx: PageContext) -> Redirect:
 
 
 def preview_dead(ctx: PageContext) -> Page:
-    """Serve GET /dead/retry, a bulk retry whose `kind` is exact. It is kept for compatibility with release 0.1.0."""
+    """Serve GET /dead/retry, a bulk retry whose `kind` is exact."""
     return preview(ctx.with_params(action="retry", exact="1"))
-
-
-def confirm_dead(ctx: PageContext) -> Redirect:
-    """Serve POST /dead/retry, which is kept for compatibility with release 0.1.0. No page submits to it."""
-    return confirm(ctx.with_params(action="retry", exact="1"))
 
 
 def _run(ctx: PageContext, *, dry_run: bool) -> _Run:
     action, query, count = _action(ctx), query_of(ctx), ctx.integer("count")
     if query.get("state") == READY:
         raise InvalidArgument(f"a bulk action cannot select only {READY} jobs; use state=pending")
-    batch = batch_of(ctx.session, ctx.param("preview") or None, ctx.param("resume") or None)
+    batch = batch_of(ctx.session, _preview_token(ctx, dry_run), ctx.param("resume") or None)
     if batch.after is None and ctx.param("after"):
         batch = batch._replace(after=ctx.param("after"))
     which, limit = filter_of(ctx, query, batch.as_of_us), MAX_JOBS if count is None else min(count, MAX_JOBS)
@@ -133,8 +132,27 @@ def _run_selected(ctx: PageContext, *, dry_run: bool) -> tuple[str, list[UUID], 
     job_ids = list(dict.fromkeys(map(parse.job_id_of, texts)))
     if len(job_ids) > MAX_BATCH_JOBS:
         raise InvalidArgument(f"{len(job_ids):,} jobs are selected; select at most {MAX_BATCH_JOBS:,}, or use a filter")
-    batch, reason = batch_of(ctx.session, ctx.param("preview") or None, None), ctx.typed("reason")
-    return action, job_ids, batch.run_on(ctx.session, action, job_ids, dry_run=dry_run, actor=ACTOR, reason=reason)
+    batch, reason = batch_of(ctx.session, _preview_token(ctx, dry_run), None), ctx.typed("reason")
+    run = partial(batch.run_on, ctx.session, action, job_ids, actor=ACTOR, reason=reason)
+    # The outcomes are read first, because the retry changes the workflows that they describe.
+    workflows = predict_outcomes(ctx.session, run(dry_run=True).report.first) if action == "retry" else {}
+    result = run(dry_run=dry_run)
+    return action, job_ids, result._replace(report=result.report._replace(workflows=workflows))
+
+
+def _preview_token(ctx: PageContext, dry_run: bool) -> str | None:
+    if not dry_run and not ctx.param("preview"):
+        raise InvalidArgument("a bulk action needs a preview; open the preview, and confirm it")
+    return ctx.param("preview") or None
+
+
+def _sample(ctx: PageContext, run: _Run) -> JobRecords:
+    """Return up to 1,000 of the previewed dead jobs. A search reproduces only a batch that is whole or in its order."""
+    report = run.result.report
+    if report.matched == len(report.first) or run.has_more or ctx.param("resume"):
+        return [*report.first]
+    which = run.which._replace(state=JobState.DEAD, as_of=run.batch.as_of_us)
+    return ctx.session.search(which, limit=min(report.matched, MAX_BATCH_JOBS), after=run.batch.after).jobs
 
 
 def _action(ctx: PageContext) -> str:
@@ -144,7 +162,8 @@ def _action(ctx: PageContext) -> str:
 
 
 def _totals(action: str, result: BatchResult) -> dict[str, Any]:
-    return {PAST_TENSES[action]: result.report.done, "refused": result.skipped or ""}
+    workflows = encode_ancestors(result.report.workflows)
+    return {PAST_TENSES[action]: result.report.done, "refused": result.skipped or "", "workflows": workflows}
 
 
 def _return_link(ctx: PageContext, action: str, **totals: object) -> str:

@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from functools import cached_property
 from typing import Any, NamedTuple
 from urllib.parse import parse_qsl, urlencode
+from uuid import UUID
 
-from telha_queue.errors import InvalidArgument, short_repr
+from telha_queue.config import MAX_INLINE_BYTES
+from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound, short_repr
+from telha_queue.facade.row_text import RowText, row_text
 from telha_queue.job import JobRecord
 from telha_queue.render import parse, scopes, workflows
 from telha_queue.render.describe import PAST_TENSES
@@ -22,8 +26,10 @@ ACTOR = "dashboard"
 """Actor recorded for changes made without a token."""
 BULK_ACTIONS = ("retry", "cancel", "archive")
 """The bulk actions that the dashboard offers."""
-NOTICES = (*(PAST_TENSES[action] for action in BULK_ACTIONS), "refused")
-"""Query parameters with which any page reports the result of a bulk action."""
+NOTICES = (*(PAST_TENSES[action] for action in BULK_ACTIONS), "refused", "workflows", "erased")
+"""Query parameters with which any page reports the result of an action."""
+_MAX_ROW_PAYLOAD_BYTES = 256 * 1024
+"""A row shows only the size of a larger payload, because a page reads those of all its rows at every update."""
 _LOCAL_URL = re.compile(r"/(?![/\\])[^\x00-\x1f\x7f]*")
 """A path on this host. Browsers read a backslash as a slash, and skip tabs and line breaks."""
 
@@ -55,12 +61,20 @@ class PageContext:
     """The session, selected scope and parameters of one request."""
 
     def __init__(
-        self, session: Session, params: Mapping[str, str], histories: Histories, workers: Sequence[str], prefix: str
+        self,
+        session: Session,
+        params: Mapping[str, str],
+        histories: Histories,
+        workers: Sequence[str],
+        prefix: str,
+        submission: UUID,
     ) -> None:
         self.session = without_internal(session)
         self.histories = histories
         self.workers = workers
         """Status addresses of the workers passed to `telha serve --worker`."""
+        self.submission = submission
+        """Equal for the requests that send one form with the same input. It serves as an idempotency key."""
         self._params = params
         self._prefix = prefix
 
@@ -81,7 +95,8 @@ class PageContext:
 
     def with_params(self, **params: str) -> PageContext:
         """Return the same request with some parameters replaced."""
-        return PageContext(self.session, {**self._params, **params}, self.histories, self.workers, self._prefix)
+        merged = {**self._params, **params}
+        return PageContext(self.session, merged, self.histories, self.workers, self._prefix, self.submission)
 
     @cached_property
     def scope(self) -> Scope | None:
@@ -117,6 +132,14 @@ class PageContext:
     def job(self) -> JobRecord:
         """Return the job that the URL's path names."""
         return self.session.find(parse.job_id_of(self.param("job_id")))
+
+    def row_text(self, job: JobRecord) -> RowText:
+        """Return the text of a job's row. Reads a large payload through another record, so that `job` stays small."""
+        if MAX_INLINE_BYTES < job.payload_bytes <= _MAX_ROW_PAYLOAD_BYTES:
+            with suppress(JobNotFound, CorruptRecord):
+                with_payload = row_text(self.session.get(job.scope, job.job_id), _MAX_ROW_PAYLOAD_BYTES)
+                return row_text(job)._replace(arguments=with_payload.arguments, payload_note=with_payload.payload_note)
+        return row_text(job)
 
     def workflow_wait(self, job: JobRecord, now_us: int) -> str:
         """Return what a listed workflow waits for. Empty for any other job."""

@@ -2,21 +2,19 @@
 
 from __future__ import annotations
 
-import hashlib
-import secrets
-
-from telha_queue.config import MAX_HEADERS
+from telha_queue.config import ADMITTED_HEADER, MAX_HEADERS
 from telha_queue.errors import InvalidArgument, JobError, short_repr
 from telha_queue.job import UNTIL, JobRecord, Unique
 from telha_queue.server.http.errors import status_of
+from telha_queue.server.pages import doubts
 from telha_queue.server.pages.context import Page, PageContext, Redirect
 from telha_queue.server.pages.payload_field import (
     MAX_EDITABLE_BYTES,
     EditablePayload,
     editable,
     edited_payload,
-    fits_in_form,
 )
+from telha_queue.server.pages.submissions import form_error, require_confirmed
 
 
 def copy_form(ctx: PageContext) -> Page:
@@ -36,12 +34,14 @@ def enqueue_copy(ctx: PageContext) -> Page | Redirect:
     }
     try:
         priority, cost = ctx.integer("priority"), ctx.integer("cost")
+        payload = edited_payload(job.payload, fields["payload"])
+        require_confirmed(ctx, doubts.about_payload(job.payload, payload))
         copy = ctx.session.enqueue(
             job.scope,
             values["kind"],
-            edited_payload(job.payload, fields["payload"]),
+            payload,
             priority=job.priority if priority is None else priority,
-            idempotency_key=_idempotency_key(ctx.param("form_id"), fields),
+            idempotency_key=f"copy:{ctx.submission.hex}",
             max_attempts=ctx.with_params(**values).integer("max_attempts"),
             headers=_headers(values, _header_rows(job)),
             unique=_unique(job) if values["unique"] else None,
@@ -49,23 +49,13 @@ def enqueue_copy(ctx: PageContext) -> Page | Redirect:
             cost=job.cost if cost is None else cost,
         )
     except JobError as error:
-        if not fits_in_form(fields["payload"]):
-            raise
-        return _form(job, fields, str(error))._replace(status=status_of(error))
+        return _form(job, fields, error)._replace(status=status_of(error))
     return Redirect(ctx.job_link(copy))
 
 
-def _form(job: JobRecord, fields: dict[str, str], error: str = "") -> Page:
-    variables = {"fields": fields, "payload": _editable(job), "header_rows": _header_rows(job), "error": error}
-    return Page("copy.html", {"job": job, "form_id": secrets.token_hex(16), **variables})
-
-
-def _idempotency_key(form_id: str, fields: dict[str, str]) -> str | None:
-    """Return a key that is the same if one form is submitted twice, unless it was edited in between."""
-    digest = hashlib.sha256()
-    for text in (form_id, *fields.values()):
-        digest.update(hashlib.sha256(text.encode(errors="replace")).digest())
-    return f"copy:{digest.hexdigest()[:32]}" if form_id else None
+def _form(job: JobRecord, fields: dict[str, str], error: JobError | None = None) -> Page:
+    variables = {"job": job, "fields": fields, "payload": _editable(job), "header_rows": _header_rows(job)}
+    return Page("copy.html", variables | form_error(error))
 
 
 def _editable(job: JobRecord) -> EditablePayload | None:
@@ -78,7 +68,8 @@ def _header_rows(job: JobRecord) -> int:
 
 
 def _fields_of(job: JobRecord) -> dict[str, str]:
-    payload, headers = _editable(job), [*job.headers.items()]
+    payload = _editable(job)
+    headers = [header for header in job.headers.items() if header[0] != ADMITTED_HEADER]  # a copy is in no tree
     fields = {
         "kind": job.kind,
         "group": job.group or "",

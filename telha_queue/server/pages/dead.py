@@ -6,9 +6,9 @@ from functools import cache
 
 from telha_queue.causes import cause_of
 from telha_queue.job import JobState, position_of
+from telha_queue.render.causes import causes_of
 from telha_queue.render.paging import jobs_within_budget
 from telha_queue.server.pages.bulk import actions_for
-from telha_queue.server.pages.causes import causes_of
 from telha_queue.server.pages.context import Page, PageContext
 from telha_queue.server.pages.filter_form import reporting_invalid_fields
 from telha_queue.server.pages.listing import job_after

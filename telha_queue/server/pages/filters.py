@@ -3,22 +3,24 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import Any
 
 from markupsafe import Markup, escape
 
 from telha_queue.causes import headline
 from telha_queue.facade import framework_tasks
-from telha_queue.facade.row_text import row_text
 from telha_queue.job import listed_at
 from telha_queue.render import kinds, limits, pauses, schedules, scopes, tracebacks, workers, workflows
 from telha_queue.render.describe import error_line, state_label, status_note, task_note
 from telha_queue.render.text import clipped, duration, printable, size, timestamp
+from telha_queue.repair import describe_outcomes
 from telha_queue.server.pages.contents import value_contents
+from telha_queue.server.pages.jobs import job_version
+from telha_queue.server.pages.pauses import pause_version
+from telha_queue.server.pages.retry_notes import reported_ancestors
 from telha_queue.server.pages.timeline import run_time_us
 
-_PIECE_CHARS = 4096
 _MAX_PARAGRAPHS = 12
 _SHORT_WORD_CHARS = 16
 """A word of this length fits into any column of a phone's screen."""
@@ -77,21 +79,14 @@ def utc(at_us: int) -> str:
     return f"{text[:10]} {text[11:19]} UTC" if text.endswith("Z") else text
 
 
-def pieces(text: str) -> Iterator[str]:
-    """Split a long text, so that escaping it needs little memory at a time."""
-    return (text[start : start + _PIECE_CHARS] for start in range(0, len(text), _PIECE_CHARS))
-
-
 FILTERS: dict[str, Callable[..., Any]] = {
     "number": number,
     "plural": plural,
     "lines": lines,
     "paragraphs": paragraphs,
-    "pieces": pieces,
     "printable": printable,
     "isolated": isolated,
     "verbatim": verbatim,
-    "row_text": row_text,
     "run_time_us": run_time_us,
     "clipped": clipped,
     "timestamp": timestamp,
@@ -123,6 +118,9 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "folded": tracebacks.folded,
     "usage_summary": workflows.usage_summary,
     "step_note": workflows.step_note,
-    "children_summary": workflows.children_summary,
     "value_contents": value_contents,
+    "describe_outcomes": describe_outcomes,
+    "reported_ancestors": reported_ancestors,
+    "job_version": job_version,
+    "pause_version": pause_version,
 }

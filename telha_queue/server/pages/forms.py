@@ -8,22 +8,23 @@ from __future__ import annotations
 
 import hashlib
 import hmac
-import re
+import secrets
 from collections.abc import Mapping
-from urllib.parse import unquote_to_bytes
+from urllib.parse import parse_qsl
 
 from starlette.requests import Request
 
-from telha_queue.errors import InvalidArgument, PermissionDenied, short_repr
-from telha_queue.server.http.auth import COOKIE
+from telha_queue.errors import InvalidArgument, PayloadTooLarge, PermissionDenied, short_repr
+from telha_queue.server.http.auth import cookie_name
 from telha_queue.server.http.json_body import MAX_TEXT_CHARS
-from telha_queue.server.http.request_guard import check_field_count
+from telha_queue.server.http.request_guard import MAX_FIELDS
 
 FIELD = "form_token"
 SELECTED = "job"
 """The name of the checkboxes that select jobs. Its values are joined with commas."""
-_PIECE = re.compile(rb".{1,4096}[^%]{0,2}", re.DOTALL)
-"""Part of a field that does not end inside an escape."""
+MAX_FORM_BYTES = 2 * 1024 * 1024
+"""Enough for the largest payload that a form can edit. Parsing takes up to 80 times a form's size in memory."""
+_SIGNATURE_CHARS = 64
 
 
 def params_of(request: Request, body: bytes) -> dict[str, str]:
@@ -37,20 +38,16 @@ def params_of(request: Request, body: bytes) -> dict[str, str]:
 
 
 def _form_fields(body: bytes) -> list[tuple[str, str]]:
-    """Decode a form as `parse_qsl` does, which would take 40 times the size of a field that has many escapes."""
-    check_field_count("form", body)
-    fields = []
-    for field in filter(None, body.split(b"&")):
-        name, _, value = field.partition(b"=")
-        fields.append((_unquote(name), _unquote(value)))
-        if max(map(len, fields[-1])) > MAX_TEXT_CHARS and fields[-1][0] != "payload":
-            raise InvalidArgument(f"the field {short_repr(fields[-1][0])} has more than {MAX_TEXT_CHARS} characters")
+    if len(body) > MAX_FORM_BYTES:
+        raise PayloadTooLarge("the form", size_bytes=len(body), limit_bytes=MAX_FORM_BYTES)
+    try:
+        fields = parse_qsl(body.decode(errors="replace"), keep_blank_values=True, max_num_fields=MAX_FIELDS)
+    except ValueError:
+        raise InvalidArgument(f"the form has more than {MAX_FIELDS} fields") from None
+    for name, value in fields:
+        if max(len(name), len(value)) > MAX_TEXT_CHARS and name != "payload":
+            raise InvalidArgument(f"the field {short_repr(name)} has more than {MAX_TEXT_CHARS} characters")
     return fields
-
-
-def _unquote(text: bytes) -> str:
-    pieces = (unquote_to_bytes(piece[0].replace(b"+", b" ")) for piece in _PIECE.finditer(text))
-    return b"".join(pieces).decode(errors="replace")
 
 
 class CsrfTokens:
@@ -60,11 +57,15 @@ class CsrfTokens:
         self._secret = secret
 
     def token_for(self, request: Request) -> str:
-        """Return the token to embed in this browser's forms."""
-        cookie = request.cookies.get(COOKIE, "")
-        return hmac.new(self._secret, cookie.encode(errors="replace"), hashlib.sha256).hexdigest()
+        """Return a token for the forms of one page. Its random end tells their submissions from any other page's."""
+        return self._signature(request) + secrets.token_hex(16)
 
     def check(self, request: Request, params: Mapping[str, str]) -> None:
         """Raise PermissionDenied if the form's token is missing or wrong."""
-        if not hmac.compare_digest(params.get(FIELD, "").encode(errors="replace"), self.token_for(request).encode()):
-            raise PermissionDenied("the form's CSRF token is invalid or predates a server restart; reload the page")
+        signature = params.get(FIELD, "")[:_SIGNATURE_CHARS]
+        if not hmac.compare_digest(signature.encode(errors="replace"), self._signature(request).encode()):
+            raise PermissionDenied("the form is from before a restart of the server or a sign-in; open it again")
+
+    def _signature(self, request: Request) -> str:
+        cookie = request.cookies.get(cookie_name(request), "")
+        return hmac.new(self._secret, cookie.encode(errors="replace"), hashlib.sha256).hexdigest()

@@ -299,6 +299,8 @@ class Histories:
             samples, viewed_us = list(self._unsaved), self._viewed_us.copy()
         activity = {}
         for key in stored.keys() | self._active_us.keys():
+            if key not in stored and not any(self._session.counts(Scope(key)).values()):
+                continue  # the samples of an erased scope must not bring its history back
             old = stored.get(key, Activity())
             viewed, active = max(old.viewed_us, viewed_us.get(key, 0)), max(old.active_us, self._active_us.get(key, 0))
             if now_us - active < _IDLE_US:

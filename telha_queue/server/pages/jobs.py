@@ -2,19 +2,24 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from uuid import UUID
 
 from telha_queue.errors import InvalidArgument, JobNotFound
 from telha_queue.facade import framework_tasks
-from telha_queue.job import JobRecord, JobState, current_error
+from telha_queue.job import FINISHED_STATES, JobRecord, JobState, current_error
 from telha_queue.output import last_position
 from telha_queue.render import describe, lookup, parse, waiting
 from telha_queue.render.text import size
 from telha_queue.render.workflows import wait_of
-from telha_queue.server.pages import workflows
+from telha_queue.repair import predict_outcomes
+from telha_queue.server.http.errors import status_of
+from telha_queue.server.pages import signals, workflows
 from telha_queue.server.pages.contents import Contents, contents_of
 from telha_queue.server.pages.context import ACTOR, Download, Page, PageContext, Redirect
 from telha_queue.server.pages.paging import page_of
+from telha_queue.server.pages.retry_notes import encode_ancestors
+from telha_queue.server.pages.submissions import Target, form_error, version_of
 from telha_queue.server.pages.timeline import timeline_of
 from telha_queue.workflows import parent_id
 
@@ -23,7 +28,16 @@ PAGE_RELATED_JOBS = 10
 """Dependencies, and dependents, listed at a time."""
 
 
-def show(ctx: PageContext) -> Page:
+def job_version(job: JobRecord) -> str:
+    """Return the version of a job's state. A job that was retried and has died again has another."""
+    last_lease = job.lease_generation if job.state in FINISHED_STATES else None
+    return version_of(str(job.state), job.ended_at, last_lease)
+
+
+JOB = Target("the job's state", lambda ctx: job_version(ctx.job()))
+
+
+def show(ctx: PageContext, rejection: InvalidArgument | None = None) -> Page:
     """Show a job's state, error, timeline, event trail, related jobs and contents. The id may be a prefix."""
     jobs = lookup.candidates(ctx.session, ctx.param("job_id"), ctx.session.principal.scopes)
     if len(jobs) > 1:
@@ -40,6 +54,7 @@ def show(ctx: PageContext) -> Page:
     may_reschedule = ctx.may_write and job.state == JobState.PENDING
     workflow = workflows.variables_of(ctx, job)
     wait = wait_of(workflow["workflow"])
+    parent = parent_id(job)
     return Page(
         "job.html",
         {
@@ -49,8 +64,11 @@ def show(ctx: PageContext) -> Page:
             "error": current_error(job),
             "reasons": [each for each in waiting.waits_of(ctx.session, job, wait) if each.reason != "workflow"],
             "wait": wait,
-            "parent_id": parent_id(job),
+            "parent_id": parent,
+            "parent": parent and _get_or_none(ctx, job, parent),
             **workflow,
+            **signals.variables_of(ctx, job, workflow["workflow"]),
+            "rejection": form_error(rejection)["error"],
             "timeline": timeline_of(job, now_us, is_task=task is not None),
             "trail": describe.trail(job, task),
             "output_position": last_position(ctx.session, job),
@@ -68,6 +86,18 @@ def show(ctx: PageContext) -> Page:
     )
 
 
+def showing_errors(handler: Callable[[PageContext], Redirect]) -> Callable[[PageContext], Page | Redirect]:
+    """Make a form of a job's page show that page again, with its input, if the input is invalid."""
+
+    def checked_handler(ctx: PageContext) -> Page | Redirect:
+        try:
+            return handler(ctx)
+        except InvalidArgument as error:
+            return show(ctx, error)._replace(status=status_of(error))
+
+    return checked_handler
+
+
 def download(ctx: PageContext) -> Download:
     """Download a job's full payload, result or checkpoint."""
     job, field = ctx.job(), ctx.param("what")
@@ -78,9 +108,11 @@ def download(ctx: PageContext) -> Download:
 
 
 def retry(ctx: PageContext) -> Redirect:
-    """Requeue a dead job."""
+    """Requeue a dead job, and report what that means for the workflows above it."""
     job = ctx.job()
-    return Redirect(ctx.job_link(ctx.session.retry(job.scope, job.job_id, actor=ACTOR)))
+    workflows = encode_ancestors(predict_outcomes(ctx.session, [job]))
+    ctx.session.retry(job.scope, job.job_id, actor=ACTOR)
+    return Redirect(ctx.link(f"/jobs/{job.job_id}", workflows=workflows))
 
 
 def cancel(ctx: PageContext) -> Redirect:

@@ -6,8 +6,9 @@ from typing import Any
 
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.limits import Limit, LimitOverride, Rate
-from telha_queue.render import parse
+from telha_queue.render import kinds, parse
 from telha_queue.server.pages.context import PageContext
+from telha_queue.server.pages.submissions import version_of
 
 
 def may_change(ctx: PageContext) -> bool:
@@ -27,6 +28,12 @@ def requested_limit(ctx: PageContext) -> Limit:
         if limit.name == ctx.param("name"):
             return limit
     raise InvalidArgument(f"there is no limit named {short_repr(ctx.param('name'))}; it may have been removed")
+
+
+def limit_version(limit: Limit) -> str:
+    """Return the version of a limit's definition."""
+    target = None if limit.scope is None else limit.scope.key, kinds.as_json(limit.kinds)
+    return version_of(target, limit._replace(scope=None, kinds=None))
 
 
 def fields_of_rules(source: Limit | LimitOverride) -> dict[str, str]:

@@ -10,18 +10,35 @@ from telha_queue.limits import Limit, LimitOverride
 from telha_queue.queue import MAX_LIST
 from telha_queue.render import limits, overrides, parse, scopes
 from telha_queue.server.http.errors import status_of
+from telha_queue.server.pages import doubts
 from telha_queue.server.pages.context import Page, PageContext, Redirect
 from telha_queue.server.pages.limit_fields import (
     fields_of_rules,
+    limit_version,
     may_change,
     requested_limit,
     require_change,
     submitted_rules,
 )
+from telha_queue.server.pages.submissions import Target, form_error, version_of
 
 PAGE_OVERRIDES = 50
 KEY_PARAMETERS = ("name", "key_scope", "key")
 """Identify a key. `key` is its group or kind. `scope` is the dashboard's filter, and has no effect here."""
+
+
+def _version(limit: Limit, override: LimitOverride | None) -> str:
+    return version_of(limit_version(limit), override and fields_of_rules(override))
+
+
+def _read_version(ctx: PageContext) -> str:
+    require_change(ctx)
+    limit = requested_limit(ctx)
+    key = _requested_key(ctx, limit)
+    return _version(limit, overrides.find(ctx.session, limit.name, key.scope, key.key))
+
+
+KEY = Target("the limit or its override", _read_version)
 
 
 def override_list(ctx: PageContext, error: str = "") -> Page:
@@ -41,7 +58,7 @@ def open_key(ctx: PageContext) -> Page | Redirect:
     return Redirect(ctx.link("/limits/key", name=ctx.param("name"), **typed))
 
 
-def key_form(ctx: PageContext, typed: dict[str, str] | None = None, error: str = "") -> Page:
+def key_form(ctx: PageContext, typed: dict[str, str] | None = None, error: JobError | None = None) -> Page:
     """Show a key's override and cooldown. `typed` is rejected input, which replaces the stored values."""
     require_change(ctx)
     limit = requested_limit(ctx)
@@ -60,7 +77,9 @@ def key_form(ctx: PageContext, typed: dict[str, str] | None = None, error: str =
             # A number that the limit no longer has stays in the form, so that saving cannot drop it unseen.
             "rules": [rule for rule in limits.RULES if rule in limits.overridable(limit) or fields[rule]],
             "inherited": fields_of_rules(limit),
-            "error": error,
+            "form_version": _version(limit, override),
+            "doubts": doubts.about_scope(ctx, key.scope),
+            **form_error(error),
         },
     )
 
@@ -94,7 +113,7 @@ def _change(ctx: PageContext, names: tuple[str, ...], change: Callable[..., obje
     try:
         change(limit.name, scope=key.scope, **{"kind" if limit.by == "kind" else "group": key.key})
     except JobError as error:
-        return key_form(ctx, {name: ctx.param(name) for name in names}, str(error))._replace(status=status_of(error))
+        return key_form(ctx, {name: ctx.param(name) for name in names}, error)._replace(status=status_of(error))
     scope = None if key.scope is None else scopes.label(key.scope)
     return Redirect(ctx.link("/limits/key", name=limit.name, key_scope=scope, key=key.key))
 

@@ -3,23 +3,27 @@
 from __future__ import annotations
 
 from telha_queue.config import MAX_KINDS
-from telha_queue.errors import InvalidArgument, JobError, UnsupportedByEngine, short_repr
-from telha_queue.job import Exact
-from telha_queue.limits import LIMIT_KEYS, Limit
+from telha_queue.errors import InvalidArgument, JobError, short_repr
+from telha_queue.job import Exact, is_prefix
+from telha_queue.limits import LIMIT_KEYS, Limit, LimitUsage
 from telha_queue.render import parse, scopes
 from telha_queue.server.http.errors import status_of
+from telha_queue.server.pages import doubts
 from telha_queue.server.pages.context import Page, PageContext, Redirect
 from telha_queue.server.pages.limit_fields import (
     fields_of_rules,
+    limit_version,
     may_change,
     requested_limit,
     require_change,
     submitted_rules,
 )
+from telha_queue.server.pages.submissions import Target, form_error, require_confirmed
 
 MAX_KEYS = 20
 MAX_WEIGHTS = 100
 _SPARE_KIND_ROWS = 3
+LIMIT = Target("the limit", lambda ctx: limit_version(requested_limit(ctx)))
 
 
 def limits(ctx: PageContext) -> Page:
@@ -33,6 +37,7 @@ def limits(ctx: PageContext) -> Page:
         "limits.html",
         {
             "limits": rows,
+            "kind_filter": _kind_filter,
             "max_keys": MAX_KEYS,
             "may_change": may_change(ctx),
             "weights": sorted(session.weights().items(), key=lambda entry: (-entry[1], str(entry[0]))),
@@ -41,10 +46,20 @@ def limits(ctx: PageContext) -> Page:
     )
 
 
+def _kind_filter(limit: Limit, usage: LimitUsage) -> dict[str, str]:
+    """Return the parameters that list a key's kinds. A list takes one kind, and no prefix that ends inside a word."""
+    kinds = [Exact(usage.key or "")] if limit.by == "kind" else limit.kinds or []
+    if len(kinds) != 1:
+        return {}
+    if isinstance(kinds[0], Exact):
+        return {"kind": kinds[0], "exact": "1"}
+    return {"kind": kinds[0]} if is_prefix(kinds[0]) else {}
+
+
 def add_form(ctx: PageContext) -> Page:
-    """Show an empty form."""
+    """Show a form for a limit of the selected scope."""
     require_change(ctx)
-    return _form(ctx, None, _fields_of(Limit("")))
+    return _form(ctx, None, _fields_of(Limit("", ctx.scope)))
 
 
 def add(ctx: PageContext) -> Page | Redirect:
@@ -80,11 +95,13 @@ def _save(ctx: PageContext, old: Limit | None) -> Page | Redirect:
             raise InvalidArgument(f"a limit named {short_repr(limit.name)} exists; edit it, or choose another name")
         if old is not None and limit.by != old.by and not ctx.param("drops_overrides") and _has_overrides(ctx, old):
             raise InvalidArgument(f"counting by {limit.by} deletes the limit's overrides; tick the box to confirm")
+        if old is None or limit.scope != old.scope:
+            require_confirmed(ctx, doubts.about_scope(ctx, limit.scope))
         ctx.session.set_limit(**limit._asdict())
     except JobError as error:
         rows = {f"{name}{row}" for row in range(MAX_KINDS) if ctx.param(f"kind{row}") for name in ("kind", "exact")}
         fields = {name: ctx.param(name) for name in {*_fields_of(Limit("")), *rows}}
-        return _form(ctx, old, fields, str(error))._replace(status=status_of(error))
+        return _form(ctx, old, fields, error)._replace(status=status_of(error))
     return Redirect(ctx.link("/limits"))
 
 
@@ -120,7 +137,7 @@ def _fields_of(limit: Limit) -> dict[str, str]:
     return fields
 
 
-def _form(ctx: PageContext, old: Limit | None, fields: dict[str, str], error: str = "") -> Page:
+def _form(ctx: PageContext, old: Limit | None, fields: dict[str, str], error: JobError | None = None) -> Page:
     kinds = [(fields[f"kind{row}"], fields[f"exact{row}"]) for row in range(MAX_KINDS) if f"kind{row}" in fields]
     return Page(
         "limit_form.html",
@@ -130,13 +147,11 @@ def _form(ctx: PageContext, old: Limit | None, fields: dict[str, str], error: st
             "kinds": [*kinds, *[("", "")] * _SPARE_KIND_ROWS][:MAX_KINDS],
             "limit_keys": LIMIT_KEYS[::-1],
             "has_overrides": old is not None and _has_overrides(ctx, old),
-            "error": error,
+            "form_version": "" if old is None else limit_version(old),
+            **form_error(error),
         },
     )
 
 
 def _has_overrides(ctx: PageContext, limit: Limit) -> bool:
-    try:
-        return bool(ctx.session.limit_overrides(limit.name, limit=1))
-    except UnsupportedByEngine:  # the queue's owner is an older release
-        return False
+    return bool(ctx.session.limit_overrides(limit.name, limit=1))

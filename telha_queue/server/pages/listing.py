@@ -11,10 +11,11 @@ from telha_queue.causes import cause_of
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument, JobNotFound
 from telha_queue.facade import framework_tasks
-from telha_queue.job import JobRecord, JobState, listed_at
+from telha_queue.gathers import GatherReader
+from telha_queue.job import Exact, JobRecord, JobState, is_prefix, listed_at
 from telha_queue.render import lookup, parse, waiting
 from telha_queue.render.control_jobs import is_completed_control, is_default_list
-from telha_queue.render.paging import JobPage, queue_page, search_without
+from telha_queue.render.paging import IsOmitted, JobPage, queue_page, search_without
 from telha_queue.render.text import iso_time, printable
 from telha_queue.search import MAX_SCANNED_JOBS, JobFilter, Selection
 from telha_queue.server.pages.bulk import actions_for
@@ -59,7 +60,9 @@ def job_list(ctx: PageContext) -> Page:
     if which.retrying:
         unsupported.append(queue_query.pop("state"))
     omits_control = is_default_list(which) and ctx.counts.control[JobState.COMPLETED] > 0
-    is_omitted = is_completed_control if omits_control else None
+    is_omitted: IsOmitted | None = is_completed_control if omits_control else None
+    if is_ready and unsupported and which.step is None:
+        is_omitted, unsupported = _mismatch_test(ctx, which, now_us), []
     if not is_queue_order:
         found = JobPage(*search_without(ctx.session, which, is_omitted, PAGE_JOBS, ctx.param("after") or None))
     elif unsupported or (ctx.param("after") and last is None):
@@ -136,6 +139,12 @@ def _in_queue_order(ctx: PageContext, which: JobFilter, last: JobRecord | None, 
         last, limit = jobs[-1], MAX_BATCH_JOBS
 
 
+def _mismatch_test(ctx: PageContext, which: JobFilter, now_us: int) -> IsOmitted:
+    """Return a test for the ready jobs that the filter excludes. Only a listing knows which jobs are ready."""
+    selection, reader = Selection(which, now_us), GatherReader.of_queue(ctx.session)
+    return lambda job: not (selection.may_yield(job) and selection.matches(job, reader))
+
+
 def _actions(which: JobFilter, now_us: int) -> list[str]:
     """Return the bulk actions that can apply to jobs of the selected state."""
     return [
@@ -183,7 +192,8 @@ def _result(ctx: PageContext, name: str, text: str) -> Result:
         is_counted = session.principal.can_access(scope) and any(session.counts(scope).values())
     else:
         which = filter_of(ctx, query, session.now_us())
-        is_counted = name == "kind" and any(session.counts(ctx.scope, text).values())
+        kind = text if is_prefix(text) else Exact(text)
+        is_counted = name == "kind" and any(session.counts(ctx.scope, kind).values())
     if name in ("scope", "kind") and not is_counted:
         return Result(name, link, JobPage([], None), has_jobs=False)
     found = JobPage(*session.search(which, limit=_COMPARED_JOBS))

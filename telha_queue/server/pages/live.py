@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import AsyncIterator, Callable
-from contextlib import suppress
 
 from starlette.concurrency import run_in_threadpool
 
-from telha_queue.errors import JobError, UnsupportedByEngine
+from telha_queue.errors import JobError
 from telha_queue.facade.hints import HintedPauses
 from telha_queue.job import JobRecord, JobState
+from telha_queue.model.workflow_rows import Rows
 from telha_queue.output import last_position
 from telha_queue.render import parse, waiting, workers, workflows
 from telha_queue.server.pages.context import PageContext
@@ -33,18 +33,19 @@ def fingerprint(ctx: PageContext) -> object:
         related = ctx.session.counts(job.scope) if has_related else None  # children and signals are jobs too
         waits = None
         if (reasons := waiting.reasons_of(ctx.session, job)) is not None:  # `waits_of` would read every dependency
-            waits = reasons, ctx.session.paused(), workers.lacks_worker(ctx.session, job.scope, job.kind)
+            full = [workers.is_full(each, job.kind) for each in ctx.session.workers(job.scope) if each.serves(job.kind)]
+            waits = reasons, ctx.session.paused(), workers.lacks_worker(ctx.session, job.scope, job.kind), all(full)
         unserved = _unserved_kinds(ctx, job) if has_related and reasons is not None else None
         period = ctx.session.now_us() // _AGE_PERIOD_US if has_related and job.state is JobState.LEASED else None
-        return job.key, job.value, waits, related, unserved, period, last_position(ctx.session, job)
+        rows = Rows(ctx.session, job.scope, job.job_id)
+        tally = rows.get(rows.child_counts) if has_related else None  # a large gather is counted after it has changed
+        return job.key, job.value, waits, related, tally, unserved, period, last_position(ctx.session, job)
     return ctx.counts.total, ctx.histories.backlog(ctx.scope)
 
 
 def _unserved_kinds(ctx: PageContext, job: JobRecord) -> set[str]:
     """Return the kinds without a worker in a job's scope. That is cheaper than reading a workflow's children."""
-    with suppress(UnsupportedByEngine):
-        return {each.kind for each in ctx.session.recent_counts(job.scope).unserved()}
-    return set()
+    return {each.kind for each in ctx.session.recent_counts(job.scope).unserved()}
 
 
 async def events(ctx: Callable[[], PageContext], pauses: HintedPauses) -> AsyncIterator[str]:

@@ -13,6 +13,7 @@ from telha_queue.doctor.checks import CHECKS
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.facade.unfinished import is_retrying
 from telha_queue.job import JobRecord, JobState, listed_at
+from telha_queue.render.causes import Cause, causes_of
 from telha_queue.render.control_jobs import INTERNAL_KINDS, listed_kinds
 from telha_queue.render.paging import jobs_within_budget
 from telha_queue.render.run_times import run_times
@@ -20,14 +21,14 @@ from telha_queue.scope import Scope
 from telha_queue.search import MAX_SCANNED_JOBS
 from telha_queue.server.pages import plots
 from telha_queue.server.pages.buckets import PERIODS, Period
-from telha_queue.server.pages.causes import Cause, causes_of
 from telha_queue.server.pages.context import Page, PageContext
+from telha_queue.server.pages.erasing import may_erase
 from telha_queue.server.pages.paging import page_of
 from telha_queue.server.pages.workers import fleet_of
 from telha_queue.worker.monitoring.status_client import WorkerUnreachable, fetch_status
 
 MAX_ROWS = 12
-"""Rows per table. Kinds and scopes are sorted by dead jobs, then by unfinished jobs."""
+"""Rows per table. Kinds and scopes are sorted by `_urgency`."""
 _MAX_DEAD_JOBS = 500
 """Limit on the failed jobs, and on the cancelled ones, that are grouped by cause."""
 _SAMPLED_JOBS = 500
@@ -45,7 +46,9 @@ def overview(ctx: PageContext) -> Page:
     session, scope = ctx.session, ctx.scope
     counts, by_kind = ctx.counts.total, ctx.counts.by_kind  # also authorizes reading the scope's history
     period = _period(ctx)
-    kinds = ctx.counts.derived("by urgency", lambda: sorted(listed_kinds(by_kind), key=lambda row: _urgency(row[1])))
+    kinds = ctx.counts.derived(
+        "by urgency", lambda: sorted(listed_kinds(by_kind), key=lambda row: _urgency(row[1], counts))
+    )
     now_us = session.now_us()
     buckets = ctx.histories.buckets(scope, period, now_us)
     dead = _newest_dead(ctx, now_us - _DAY_US) if counts[JobState.DEAD] else _Dead([], [])
@@ -71,6 +74,7 @@ def overview(ctx: PageContext) -> Page:
             "kinds": page_of(ctx, "kinds_page", kinds, MAX_ROWS),
             "scopes": page_of(ctx, "scopes_page", scopes, MAX_ROWS),
             "fleet": fleet,
+            "live_workers": sum(not row.is_silent(now_us) for row in fleet.rows),
             "times": times,
             "time_rows": page_of(ctx, "times_page", times.kinds if times else (), MAX_ROWS),
             "max_rows": MAX_ROWS,
@@ -81,6 +85,7 @@ def overview(ctx: PageContext) -> Page:
             "is_dead_sample": dead.is_sample,
             "is_cancelled_sample": dead.is_sample or dead.read > len(dead.failed) + len(dead.cancelled),
             "last_death_us": max(deaths_us, default=None),
+            "may_erase": scope is not None and may_erase(ctx),
             "paused": session.paused(),
             "warnings": [(CHECKS[result.check].title, result) for result in session.warnings()],
         },
@@ -158,11 +163,14 @@ def _scopes(ctx: PageContext) -> list[tuple[Scope, Counts]]:
     if ctx.param("scope"):
         return []
     rows = [(scope, ctx.counts.of_scope(scope)) for scope in ctx.session.scopes()]
-    return sorted(rows, key=lambda row: (_urgency(row[1]), str(row[0])))
+    return sorted(rows, key=lambda row: (_urgency(row[1], ctx.counts.total), str(row[0])))
 
 
-def _urgency(counts: Counts) -> tuple[int, int]:
-    return -counts[JobState.DEAD], -counts[JobState.PENDING] - counts[JobState.LEASED]
+def _urgency(counts: Counts, total: Counts) -> list[float]:
+    """Rank a row by the larger of its shares of the dead and the unfinished jobs, so that neither hides the other."""
+    dead = counts[JobState.DEAD] / (total[JobState.DEAD] or 1)
+    unfinished = counts[JobState.PENDING] + counts[JobState.LEASED]
+    return sorted((-dead, -unfinished / (total[JobState.PENDING] + total[JobState.LEASED] or 1)))
 
 
 class LaneLoad(NamedTuple):

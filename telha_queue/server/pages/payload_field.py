@@ -7,7 +7,6 @@ import re
 from typing import NamedTuple
 
 from telha_queue.errors import InvalidArgument
-from telha_queue.server.pages.filters import pieces
 
 MAX_EDITABLE_BYTES = 256 * 1024
 """A larger payload is copied unchanged. Form encoding can multiply a payload's size by six."""
@@ -44,11 +43,6 @@ def edited_payload(payload: bytes, submitted: str) -> bytes:
     if not shown.is_base64:
         return text.replace(b"\n", shown.line_end.encode())
     try:
-        return base64.b64decode("".join("".join(piece.split()) for piece in pieces(submitted)), validate=True)
+        return base64.b64decode("".join(submitted.split()), validate=True)
     except ValueError as error:
         raise InvalidArgument(f"the payload is not valid Base64: {error}") from None
-
-
-def fits_in_form(submitted: str) -> bool:
-    """Whether rejected input may be shown again. HTML escaping can make it five times as large as the request."""
-    return sum(map(submitted.count, "&<>'\"")) <= MAX_EDITABLE_BYTES

@@ -17,13 +17,16 @@ RETRYING = "retrying"
 LABELS = {
     "scope": "Scope",
     "text": "Row contains",
-    "kind": "Kind prefix",
+    "kind": "Kind",
     "group": "Group",
     "error": "Error contains",
     "cause": "Cause",
+    "message": "Message",
     "worker": "Worker contains",
     "header": "Header",
     "signal": "Awaited signal",
+    "parent": "Parent workflow",
+    "step": "Parent's step",
     "id": "Job id prefix",
     "key": "Idempotency key",
     "since": "Since",
@@ -34,7 +37,7 @@ FIELDS = (*(name for name in LABELS if name != "scope"), "exact")
 PERIODS = {"5m": "5 minutes", "1h": "1 hour", "24h": "24 hours", "7d": "7 days"}
 """Values of `since` that are offered as links, with their labels."""
 _SHORT_NAMES = {"id_prefix": "id", "idempotency_key": "key"}
-_PARSED = ("id", "since", "until")
+_PARSED = ("id", "parent", "since", "until")
 """These are trimmed. The other fields are compared with stored text, in which outer spaces are significant."""
 
 Query = dict[str, str]
@@ -59,7 +62,7 @@ def filter_of(ctx: PageContext, query: Query, now_us: int) -> JobFilter:
         kinds=Exact(kind) if "exact" in query else kind,
         archived=state == ARCHIVED,
         retrying=state == RETRYING,
-        **{name: query.get(_SHORT_NAMES.get(name, name)) for name in ("group", *SEARCH_FIELDS)},
+        **{name: query.get(_SHORT_NAMES.get(name, name)) for name in ("group", "message", *SEARCH_FIELDS)},
     )
 
 

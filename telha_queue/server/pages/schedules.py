@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from typing import Any
 
 from telha_queue import schedules
@@ -13,14 +14,28 @@ from telha_queue.schedules import Definition, StoredSchedule, report
 from telha_queue.schedules.listing import find_schedules, read_schedules
 from telha_queue.scope import Scope
 from telha_queue.server.http.errors import status_of
+from telha_queue.server.pages import doubts
 from telha_queue.server.pages.context import Page, PageContext, Redirect
 from telha_queue.server.pages.paging import page_of
-from telha_queue.server.pages.payload_field import editable, edited_payload, fits_in_form
+from telha_queue.server.pages.payload_field import editable, edited_payload
+from telha_queue.server.pages.submissions import Target, form_error, require_confirmed, require_version, version_of
 
 PAGE_ROWS = 50
 NAME_PARAMETERS = ("name", "schedule_scope")
 """Identify a stored schedule. `scope` is the dashboard's filter, which may be all scopes."""
-_BLANK = Definition(JobSpec(""))
+_NO_ARGUMENTS = b"{}"
+_BLANK = Definition(JobSpec("", _NO_ARGUMENTS))
+
+
+def _version(schedule: StoredSchedule) -> str:
+    """Return the version of a schedule's definition and state. A tick or a run does not change it."""
+    if (definition := schedule.definition) is None:
+        return version_of(schedule.state)
+    job = definition.job._replace(payload=hashlib.sha256(definition.job.payload).digest())
+    return version_of(schedule.state, definition._replace(job=job))
+
+
+SCHEDULE = Target("the schedule", lambda ctx: _version(schedules.get_schedule(ctx.session, *_target(ctx))))
 
 
 def schedule_list(ctx: PageContext) -> Page:
@@ -28,11 +43,16 @@ def schedule_list(ctx: PageContext) -> Page:
     session, may = ctx.session, ctx.session.principal.may
     found = find_schedules(session, ctx.scope)
     page = page_of(ctx, "stored_page", found, PAGE_ROWS)
-    stored = report.rows_of(session, ctx.scope, map(_without_payload, read_schedules(session, page.rows)))
+    listed, versions = [], {}
+    for schedule in read_schedules(session, page.rows):
+        versions[schedule.scope, schedule.name] = _version(schedule)
+        listed.append(_without_payload(schedule))
+    stored = report.rows_of(session, ctx.scope, listed)
     return Page(
         "schedules.html",
         {
             "stored": page._replace(rows=stored),
+            "versions": versions,
             "warning": report.unserved_warning(report.unserved_rows(session, ctx.scope, found, stored)),
             "may_add": may("enqueue"),
             "may_change": may("enqueue") and may("cancel"),
@@ -53,35 +73,38 @@ def add_form(ctx: PageContext) -> Page:
     """Show an empty form."""
     ctx.session.principal.require_operation("enqueue")  # Do not offer a form that cannot be submitted.
     fields = {**_fields_of(_BLANK), "name": "", "schedule_scope": scopes.label(ctx.scope or Scope.SYSTEM)}
-    return _form(_BLANK, fields, is_new=True)
+    return _form(None, fields)
 
 
 def add(ctx: PageContext) -> Page | Redirect:
     """Store a new schedule. If it is rejected, show the form again with the user's input."""
-    ctx.session.principal.require_operation("enqueue")
     try:
-        scope = parse.scope_of(ctx.typed("schedule_scope"))
-        schedules.add_schedule(ctx.session, scope, ctx.typed("name"), _job(ctx, _BLANK.job), **_timing(ctx))
+        scope, job, timing = parse.scope_of(ctx.typed("schedule_scope")), _job(ctx, _BLANK.job), _timing(ctx)
+        require_confirmed(ctx, doubts.about_scope(ctx, scope) + _doubts(ctx, scope, _BLANK.job, job))
+        schedules.add_schedule(ctx.session, scope, ctx.typed("name"), job, **timing)
     except JobError as error:
-        return _rejected(ctx, _BLANK, error, is_new=True)
+        return _rejected(ctx, None, error)
     return Redirect(ctx.link("/schedules"))
 
 
 def edit_form(ctx: PageContext) -> Page:
     """Show the form, filled in from a stored schedule."""
-    definition = _requested_definition(ctx)
-    return _form(definition, _fields_of(definition) | {name: ctx.param(name) for name in NAME_PARAMETERS})
+    schedule, definition = _requested(ctx)
+    return _form(schedule, _fields_of(definition) | {name: ctx.param(name) for name in NAME_PARAMETERS})
 
 
 def edit(ctx: PageContext) -> Page | Redirect:
     """Change a schedule. The options that the form lacks are kept."""
-    definition = _requested_definition(ctx)
+    schedule, old = _requested(ctx)
+    require_version(ctx, SCHEDULE, _version(schedule))  # of the read that `expected` holds the write to
     try:
-        schedules.edit_schedule(ctx.session, *_target(ctx), lambda old: _job(ctx, old), **_timing(ctx))
+        job, timing = _job(ctx, old.job), _timing(ctx)
+        require_confirmed(ctx, _doubts(ctx, schedule.scope, old.job, job))
+        schedules.edit_schedule(ctx.session, schedule.scope, schedule.name, job, expected=old, **timing)
     except ScheduleNotFound:
         raise
     except JobError as error:
-        return _rejected(ctx, definition, error)
+        return _rejected(ctx, schedule, error)
     return Redirect(ctx.link("/schedules"))
 
 
@@ -99,7 +122,7 @@ def resume(ctx: PageContext) -> Redirect:
 
 def run_now(ctx: PageContext) -> Redirect:
     """Enqueue a schedule's job, and show that job."""
-    return Redirect(ctx.job_link(schedules.run_schedule(ctx.session, *_target(ctx))))
+    return Redirect(ctx.job_link(schedules.run_schedule(ctx.session, *_target(ctx), request_id=ctx.submission)))
 
 
 def remove(ctx: PageContext) -> Redirect:
@@ -115,23 +138,34 @@ def _target(ctx: PageContext) -> tuple[Scope, str]:
     return parse.scope_of(ctx.param("schedule_scope")), ctx.param("name")
 
 
-def _requested_definition(ctx: PageContext) -> Definition:
+def _requested(ctx: PageContext) -> tuple[StoredSchedule, Definition]:
     schedule = schedules.get_schedule(ctx.session, *_target(ctx))
     if schedule.definition is None:
         raise InvalidArgument(f"{schedule.problem}; remove the schedule and add it again")
-    return schedule.definition
+    return schedule, schedule.definition
 
 
-def _form(definition: Definition, fields: dict[str, str], error: str = "", *, is_new: bool = False) -> Page:
-    variables = {"job": definition.job, "payload": editable(definition.job.payload), "is_new": is_new}
-    return Page("schedule_form.html", {"fields": fields, "error": error, **variables})
+def _doubts(ctx: PageContext, scope: Scope, old: JobSpec, new: JobSpec) -> list[str]:
+    about_kind = doubts.about_kind(ctx, scope, new.kind) if new.kind != old.kind else []
+    return about_kind + doubts.about_payload(old.payload, new.payload)
 
 
-def _rejected(ctx: PageContext, definition: Definition, error: JobError, *, is_new: bool = False) -> Page:
-    if not fits_in_form(ctx.param("payload")):
-        raise error
+def _form(schedule: StoredSchedule | None, fields: dict[str, str], error: JobError | None = None) -> Page:
+    """Show the form for a stored schedule, or for a new one."""
+    job = ((schedule and schedule.definition) or _BLANK).job
+    variables = {
+        "is_new": schedule is None,
+        "form_version": "" if schedule is None else _version(schedule),
+        "fields": fields,
+        "job": job,
+        "payload": editable(job.payload),
+    }
+    return Page("schedule_form.html", variables | form_error(error))
+
+
+def _rejected(ctx: PageContext, schedule: StoredSchedule | None, error: JobError) -> Page:
     fields = {name: ctx.param(name) for name in (*_fields_of(_BLANK), *NAME_PARAMETERS)}
-    return _form(definition, fields, str(error), is_new=is_new)._replace(status=status_of(error))
+    return _form(schedule, fields, error)._replace(status=status_of(error))
 
 
 def _fields_of(definition: Definition) -> dict[str, str]:
@@ -170,9 +204,10 @@ def _job(ctx: PageContext, old: JobSpec) -> JobSpec:
         return ctx.param(name) if ctx.param(name) == stored else ctx.typed(name)
 
     priority, cost = ctx.integer("priority"), ctx.integer("cost")
+    payload = edited_payload(old.payload, ctx.param("payload"))
     return old._replace(
         kind=text("kind", old.kind),
-        payload=edited_payload(old.payload, ctx.param("payload")),
+        payload=payload if payload.strip() or payload == old.payload else _NO_ARGUMENTS,
         priority=old.priority if priority is None else priority,
         cost=old.cost if cost is None else cost,
         max_attempts=ctx.integer("max_attempts"),

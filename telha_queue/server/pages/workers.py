@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import JobState
 from telha_queue.render.workers import MAX_LEASED_JOBS, UnservedKind, WorkerRow, holders_of, rows_of
 from telha_queue.server.pages.context import Page, PageContext
@@ -29,14 +28,11 @@ class Fleet(NamedTuple):
 def fleet_of(ctx: PageContext) -> Fleet:
     """Read the workers and the unserved kinds of the selected scope."""
     session, scope = ctx.session, ctx.scope
-    try:
-        unserved = ctx.counts.unserved()
-        if session.principal.scopes is None:
-            announced = session.workers(scope)
-        else:  # hiding other tenants' kinds reads all of this one's
-            announced = ctx.counts.derived("workers", lambda: session.workers(scope))
-    except UnsupportedByEngine:  # the queue is reached through an older release
-        announced, unserved = [], []
+    unserved = ctx.counts.unserved()
+    if session.principal.scopes is None:
+        announced = session.workers(scope)
+    else:  # hiding other tenants' kinds reads all of this one's
+        announced = ctx.counts.derived("workers", lambda: session.workers(scope))
     leased = session.list(scope, state=JobState.LEASED, limit=MAX_LEASED_JOBS)
     leased_jobs = max(ctx.counts.total[JobState.LEASED], len(leased)) if len(leased) == MAX_LEASED_JOBS else len(leased)
     rows = rows_of(announced, holders_of(leased))

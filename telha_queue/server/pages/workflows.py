@@ -5,21 +5,19 @@ from __future__ import annotations
 from contextlib import suppress
 from itertools import compress
 from typing import Any
-from uuid import uuid4
 
-from telha_queue.errors import InvalidArgument, InvalidTransition, JobNotFound
+from telha_queue.errors import InvalidArgument, InvalidTransition
 from telha_queue.job import JobRecord, JobState
-from telha_queue.render import parse, waiting
-from telha_queue.render.workflows import MAX_STEP, PAGE_STEPS, StepStatus, WorkflowStatus
+from telha_queue.render import waiting
+from telha_queue.render.workflows import PAGE_STEPS, ChildCounts, StepStatus, WorkflowStatus
 from telha_queue.server.pages.context import ACTOR, Download, Page, PageContext, Redirect
-from telha_queue.server.pages.paging import page_of
 from telha_queue.server.pages.timeline import Segment, segments_of
-from telha_queue.workflows import retry_from, send_signal
+from telha_queue.workflows import count_children, retry_from
 from telha_queue.workflows.status import count_enqueued, read_children, read_status, read_value
 
-PARAMETERS = ("steps_from", "gather", "children_from", "children_page", "sent")
-"""The query parameters of the job's page that this module reads."""
-_PAGE_CHILDREN = 10
+PARAMETERS = ("steps_from", "gather", "sent", "sent_to")
+"""The query parameters of the job's page that concern workflows."""
+_LISTED_CHILDREN = 5
 _PREVIEWED_STEPS = 50
 
 
@@ -28,11 +26,11 @@ def variables_of(ctx: PageContext, job: JobRecord) -> dict[str, Any]:
     status = read_status(ctx.session, job, ctx.integer("steps_from"))
     if status is None:
         return {"workflow": None}
-    children = status.children
-    if (number := ctx.integer("gather")) is not None:
-        start = min(max(ctx.integer("children_from") or 0, 0), MAX_STEP)
+    children, counts = status.children, status.counts
+    number = ctx.integer("gather")
+    if number is not None and (children is None or children.step.number != number):
         with suppress(InvalidArgument):  # a retry may have deleted the step since the link was made
-            children = read_children(ctx.session, job, number, start)
+            children, counts = read_children(ctx.session, job, number), count_children(ctx.session, job, number)
     first = status.steps[0].number if status.steps else status.last_step + 1
     return {
         "workflow": status,
@@ -40,20 +38,10 @@ def variables_of(ctx: PageContext, job: JobRecord) -> dict[str, Any]:
         "bars": _bars(status.steps),
         "earlier_step": max(first - PAGE_STEPS, 1) if first > 1 else None,
         "children": children,
-        "child_rows": page_of(ctx, "children_page", children.rows if children else (), _PAGE_CHILDREN),
-        "may_signal": ctx.session.principal.may("enqueue") and job.state is not JobState.COMPLETED,
-        "signal_key": f"signal {uuid4()}",  # submitting the form twice sends one signal
-        "sent": _sent_signal(ctx, job),
+        "child_counts": counts,
+        "progress": _progress(counts) if counts else [],
+        "child_rows": children.rows[:_LISTED_CHILDREN] if children else [],
     }
-
-
-def signal(ctx: PageContext) -> Redirect:
-    """Send a signal to a workflow."""
-    job, value = ctx.job(), parse.json_of(ctx.typed("value") or "true")
-    sent = send_signal(
-        ctx.session, job.scope, job.job_id, ctx.param("name"), value, idempotency_key=ctx.param("key") or None
-    )
-    return Redirect(ctx.link(f"/jobs/{job.job_id}", sent=sent.job_id))
 
 
 def preview_retry(ctx: PageContext) -> Page:
@@ -71,11 +59,8 @@ def preview_retry(ctx: PageContext) -> Page:
 
 def retry_from_step(ctx: PageContext) -> Redirect:
     """Requeue a dead workflow, so that a step and all later ones run again."""
-    job_id, number = parse.job_id_of(ctx.param("job_id")), ctx.integer("number") or 0
-    scope = ctx.session.scope_of_job(job_id)
-    if ctx.integer("generation") is not None and ctx.integer("generation") != ctx.job().lease_generation:
-        raise InvalidArgument(f"job {job_id} has run again since its steps were listed; return to its page")
-    return Redirect(ctx.job_link(retry_from(ctx.session, scope, job_id, number, actor=ACTOR)))
+    job, number = ctx.job(), ctx.integer("number") or 0
+    return Redirect(ctx.job_link(retry_from(ctx.session, job.scope, job.job_id, number, actor=ACTOR)))
 
 
 def download_value(ctx: PageContext) -> Download:
@@ -96,6 +81,12 @@ def _child_waits(ctx: PageContext, job: JobRecord, status: WorkflowStatus) -> li
     if enqueued is not None and enqueued < children.step.children:
         waits.append(waiting.Wait("backlog", "for room in the backlog, which a waiting limit bounds"))
     return waits
+
+
+def _progress(counts: ChildCounts) -> list[Segment]:
+    """Return the segments of the children's progress bar. Their `duration_us` is a number of children."""
+    states = JobState.DEAD, JobState.COMPLETED, JobState.LEASED, JobState.PENDING
+    return segments_of([(str(state), count) for state in states if (count := counts.by_state[state])])
 
 
 def _bars(steps: list[StepStatus]) -> list[Segment]:
@@ -133,10 +124,3 @@ def _start_us(step: StepStatus) -> int:
 
 def _end_us(step: StepStatus) -> int:
     return _start_us(step) + (step.duration_us or 0)
-
-
-def _sent_signal(ctx: PageContext, job: JobRecord) -> JobRecord | None:
-    """Return the job that delivers the signal that the form has just sent."""
-    with suppress(JobNotFound):
-        return ctx.session.get(job.scope, parse.job_id_of(ctx.param("sent"))) if ctx.param("sent") else None
-    return None

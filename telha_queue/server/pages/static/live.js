@@ -13,6 +13,7 @@ let stream = null;
 let reconnectTimer = null;
 let isFetching = false;
 let isStale = false;
+let submittedAt = -Infinity;
 let currentAt = new Date(); // When the page was last known to be up to date.
 
 // A node is reused only for a new node with the same key. Rows are keyed by what they stand for and forms by their
@@ -23,8 +24,14 @@ function keyOf(node) {
   return name ? `${node.nodeName} ${node.getAttribute(name)}` : node.nodeName;
 }
 
+const versionOf = (form) => form.querySelector("[name=version]")?.value;
+const isInUse = (form) =>
+  form.contains(document.activeElement) || [...form.querySelectorAll("input")].some((each) => each.value !== each.defaultValue);
+
 // Patch `from` to match `to` in place, preserving scroll position, selection and what the user has typed.
 function patch(from, to) {
+  // A form that is in use keeps its old target, so that the server refuses it instead of acting on the new one.
+  if (from.localName === "form" && versionOf(from) !== versionOf(to) && isInUse(from)) return from.classList.add("outdated");
   if (from.localName === "details") to.open = from.open; // Keep what the user expanded or collapsed.
   for (const { name, value } of to.attributes) if (from.getAttribute(name) !== value) from.setAttribute(name, value);
   for (const { name } of [...from.attributes]) if (!to.hasAttribute(name)) from.removeAttribute(name);
@@ -98,7 +105,9 @@ async function refresh() {
     const fresh = new DOMParser().parseFromString(await response.text(), "text/html");
     document.title = fresh.title;
     // New jobs would move the selected rows, or push them off the page.
-    const parts = hasSelection() ? ["header nav"] : ["header nav", "main"];
+    // While a form is on its way, a second click must find the same form, and not the button that would replace it.
+    const isFrozen = hasSelection() || performance.now() - submittedAt < FETCH_TIMEOUT_MS;
+    const parts = isFrozen ? ["header nav"] : ["header nav", "main"];
     for (const part of parts) patch(document.querySelector(part), fresh.querySelector(part));
     if (!hasSelection()) showSelection();
     setLost(false);
@@ -157,6 +166,9 @@ function updateStream() {
   showSelection();
 }
 
+// Reloading the page of a refused form then opens the form again, instead of sending it again.
+if (document.body.dataset.url) history.replaceState(null, "", document.body.dataset.url);
+
 if (toggle && streamUrl) {
   toggle.hidden = false;
   toggle.addEventListener("click", () => {
@@ -165,6 +177,7 @@ if (toggle && streamUrl) {
   });
   document.addEventListener("visibilitychange", updateStream);
   document.addEventListener("change", onSelect);
+  document.addEventListener("submit", () => (submittedAt = performance.now()));
   window.addEventListener("offline", () => stream && refresh());
   updateStream();
 }

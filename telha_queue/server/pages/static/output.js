@@ -35,7 +35,12 @@ function read(url) {
       resolve(startBefore(to)); // What survives had been omitted.
     });
     source.addEventListener("end", ({ data }) => resolve(JSON.parse(data).state));
-    source.onerror = reject;
+    source.onerror = (event) => {
+      if (!(Number(event.lastEventId) > position)) return reject(event);
+      items = []; // The job has discarded the items up to this id.
+      position = omitted = Number(event.lastEventId);
+      resolve();
+    };
     AbortSignal.timeout(READ_MS).onabort = () => resolve();
   }).finally(() => source.close());
 }

@@ -6,7 +6,7 @@ import hashlib
 from collections import Counter
 from collections.abc import Callable, Iterable
 
-from telha_queue.causes import cause_of
+from telha_queue.causes import cause_of, message_of
 from telha_queue.job import JobRecord, listed_at, position_of
 from telha_queue.render.text import iso_time
 from telha_queue.scope import Scope
@@ -23,6 +23,8 @@ class Cause:
     def __init__(self, text: str) -> None:
         self.text = text
         """Empty for jobs that have neither an error nor a dead reason."""
+        self.messages: Counter[str] = Counter()
+        """The errors as they are, by `message_of`. One cause can cover failures that need different remedies."""
         self.kinds: Counter[str] = Counter()
         self.scopes: Counter[Scope] = Counter()
         self.times_us: list[int] = []
@@ -35,6 +37,13 @@ class Cause:
     def jobs(self) -> int:
         """The number of jobs in the group."""
         return len(self.times_us)
+
+    @property
+    def label(self) -> str:
+        """The text for people. That of a cancellation holds only its actor and reason, such as "by ann: a test"."""
+        if self.is_cancellation and self.text != "cancelled":
+            return f"cancelled {self.text}" if self.text.startswith("by ") else f"cancelled: {self.text}"
+        return self.text or "no reason was given"
 
     @property
     def key(self) -> str:
@@ -58,6 +67,7 @@ class Cause:
     def add(self, job: JobRecord) -> None:
         """Add a job that is no newer than the others."""
         self.is_cancellation &= job.dead_reason == "cancelled"
+        self.messages[message_of(job)] += 1
         self.kinds[job.kind] += 1
         self.scopes[job.scope] += 1
         self.times_us.append(listed_at(job))
