@@ -16,7 +16,7 @@ from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue.cli import exits
 from telha_queue.cli.arguments import restore_scope_names
 from telha_queue.cli.connection import server_at
-from telha_queue.cli.options import group_options
+from telha_queue.cli.options import group_options, refuse_repeated_options
 from telha_queue.errors import ChangesNotKept, JobError, StorageError, StoreLocked
 
 
@@ -47,7 +47,10 @@ class LazyGroup(click.Group):
         if name not in self._import_paths and not name.startswith("-") and not ctx.resilient_parsing:
             suggestion = _suggest(ctx, name, self._import_paths)
             ctx.fail(f"No such command '{name}'." + (f" Did you mean '{suggestion}'?" if suggestion else ""))
-        return super().resolve_command(ctx, args)
+        resolved, command, rest = super().resolve_command(ctx, args)
+        if command is not None and not ctx.resilient_parsing:
+            refuse_repeated_options(command, name, ctx, rest)
+        return resolved, command, rest
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         """List each command with its full first sentence, which click would truncate to one line."""
@@ -92,6 +95,12 @@ def _walk_commands(ctx: click.Context, group: click.Command, command_path: str) 
 
 class RootGroup(LazyGroup):
     """The root group. Reports a command's error as one line and an exit code, without a traceback."""
+
+    def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        """Check the options before the first command name. `resolve_command` checks the others."""
+        if not ctx.resilient_parsing:
+            refuse_repeated_options(self, ctx.command_path, None, args)
+        return super().parse_args(ctx, args)
 
     def invoke(self, ctx: click.Context) -> Any:
         """Run the command, then flush so that a broken pipe is raised here and not at interpreter exit."""
@@ -189,6 +198,7 @@ def _print_version(ctx: click.Context, param: click.Parameter, requested: bool) 
         "migrate": "telha_queue.cli.migrate:migrate",
         "recover": "telha_queue.cli.recover:recover",
         "fsck": "telha_queue.cli.fsck:fsck",
+        "erase": "telha_queue.cli.erase:erase",
         "snapshot": "telha_queue.cli.snapshots:snapshot",
         "restore": "telha_queue.cli.snapshots:restore",
         "copy": "telha_queue.cli.copy:copy",
@@ -295,8 +305,10 @@ def config() -> None:
     import_paths={
         "enqueue": "telha_queue.cli.jobs:enqueue",
         "list": "telha_queue.cli.listing:list_jobs",
+        "causes": "telha_queue.cli.causes:causes",
         "export": "telha_queue.cli.export:export",
         "show": "telha_queue.cli.jobs:show",
+        "counts": "telha_queue.cli.workflows:counts",
         "graph": "telha_queue.cli.graph:graph",
         "result": "telha_queue.cli.follow:result",
         "output": "telha_queue.cli.output:output",

@@ -78,13 +78,25 @@ def adopt_app(ctx: click.Context) -> App | None:
     return app
 
 
+def declared_options() -> dict[str, dict[str, Any]] | None:
+    """Return the `JobSpec` fields that each task of the command's app sets, by kind. Returns None without an app."""
+    if (loaded := click.get_current_context().meta.get(_TASKS_KEY)) is None:
+        return None
+    from telha_queue.tasks.task import BytesTask, Task, unwrap_task
+
+    app, others = loaded
+    tasks = map(unwrap_task, (*app.tasks, *others))
+    return {task.kind: task.defaults for task in tasks if isinstance(task, (BytesTask, Task))}
+
+
+def task_options(kind: str) -> dict[str, Any]:
+    """Return the `JobSpec` fields that the app's task of this kind sets, if the command has an app with one."""
+    return (declared_options() or {}).get(kind, {})
+
+
 def warn_of_unknown_kind(kind: str) -> None:
     """Warn if the command has an app that lacks this task. It is no error, because another program may have it."""
-    if (loaded := click.get_current_context().meta.get(_TASKS_KEY)) is None:
-        return
-    app, others = loaded
-    kinds = {getattr(task, "kind", "") for task in (*app.tasks, *others)}
-    if kind not in kinds:
+    if (kinds := declared_options()) is not None and kind not in kinds:
         hint = "".join(f"; did you mean {match!r}?" for match in get_close_matches(kind, kinds, 1))
         print_error(f"warning: the app has no task {kind!r}, so its workers will not run these jobs{hint}")
 

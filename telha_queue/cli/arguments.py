@@ -12,8 +12,8 @@ from typing import IO, Any, TypeVar
 import click
 
 from telha_queue._internal.postgres_url import is_postgres_url
-from telha_queue._internal.text import DURATION_EXAMPLES, parse_duration, parse_size, unquote
-from telha_queue.cli.exits import CommandError, print_error
+from telha_queue._internal.text import DURATION_EXAMPLES, parse_duration, parse_size
+from telha_queue.cli.exits import CommandError
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import UNTIL
 from telha_queue.render import parse
@@ -117,31 +117,13 @@ def rate(option: str) -> Callable[[str], tuple[int, float]]:
     return _click_type(lambda text: parse.rate_of(option, text))
 
 
-def _path(text: str) -> str:
-    """Parse a path that may not have passed through a shell: remove outer whitespace and quotes, and expand `~`.
-
-    A path that exists as written is never changed, because it may hold jobs.
-    """
-    cleaned = os.path.expanduser(unquote(text))
-    if is_postgres_url(cleaned):  # not quoted in the error, since it may contain a password
-        raise click.BadParameter("expected a directory; pass a PostgreSQL URL with --server or TELHA_SERVER")
-    if os.path.lexists(text):
-        if cleaned != text:
-            print_error(f"warning: using {text!r}, which exists and is not the same as {cleaned!r}")
-        return text
-    if not os.path.lexists(cleaned) and re.search(r"^\$[A-Z_]|\$[{(]|\s#\s", cleaned):
-        raise click.BadParameter(
-            f"{text!r} contains an unexpanded variable or a comment; "
-            "write the plain path, or create the directory first if this is its name"
-        )
-    return cleaned
-
-
 class _Directory(click.Path):
     """A directory name, which shells can complete. It need not exist."""
 
     def convert(self, value: str | os.PathLike[str], param: click.Parameter | None, ctx: click.Context | None) -> str:
-        return _path(os.fspath(value))
+        if is_postgres_url(os.fspath(value)):  # not quoted in the error, since it may contain a password
+            raise click.BadParameter("expected a directory; pass a PostgreSQL URL with --server or TELHA_SERVER")
+        return os.path.expanduser(value)  # no shell has seen a value from an env file, or one after "--path="
 
 
 path = _Directory(file_okay=False)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
@@ -13,13 +14,13 @@ from telha_queue.bulk import BulkReport, count_all
 from telha_queue.cli import arguments, filters, tables
 from telha_queue.cli.by_id import change_each
 from telha_queue.cli.connection import open_queue
-from telha_queue.cli.exits import CommandError, print_error
-from telha_queue.cli.options import FALLBACK_ACTOR, actor_option, limit_option, queue_options
+from telha_queue.cli.exits import CommandError
+from telha_queue.cli.options import FALLBACK_ACTOR, actor_option, limit_option, print_default_scope, queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord
 from telha_queue.render import describe, scopes
-from telha_queue.render.schedules import cancellation_warning
+from telha_queue.repair import describe_outcomes, predict_outcomes_by_id
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
@@ -62,6 +63,7 @@ class BulkRequest:
     def run(self, path: str | None, as_json: bool, actor: str, reason: str = "") -> None:
         """Apply the action to the matching jobs and print the report."""
         execution = {name: self.options[name] for name in _EXECUTION_PARAMS}
+        print_default_scope()
         with open_queue(path, is_brief=execution["per_second"] is None) as queue:
             which = filters.job_filter(self.options, queue.now_us())
             report = queue.bulk(self.action, which, actor=actor, reason=reason, **execution)
@@ -70,8 +72,6 @@ class BulkRequest:
             click.echo(json.dumps(self._as_json(report, names)))
         else:
             self._print(count_all(report), names)
-        if warning := cancellation_warning(self.action, report):
-            print_error(f"warning: {warning}")
         if report.after is not None:
             filters.print_next_page(which, report.after)
 
@@ -82,10 +82,12 @@ class BulkRequest:
         skipped = "".join(f", {count} skipped because {reason}" for reason, count in reasons.items())
         if self.options["dry_run"]:
             click.echo(f"{report.matched - report.refused} would be {describe.PAST_TENSES[self.action]}{skipped}")
+            _print_outcomes(report.workflows, prefix="then: ")
             if report.matched:
                 tables.show(_groups_table(report, names), _first_matches_table(report))
             return
         click.echo(f"{report.done} {describe.PAST_TENSES[self.action]}{skipped}")
+        _print_outcomes(report.workflows)
 
     def _as_json(self, report: BulkReport, names: scopes.ScopeNames) -> dict[str, Any]:
         return {
@@ -94,6 +96,7 @@ class BulkRequest:
             "refused": report.refused,
             **({"reasons": report.reasons} if report.reasons else {}),
             **({"uncounted": report.uncounted} if report.uncounted else {}),
+            **({"workflows": report.workflows} if report.workflows else {}),
             "after": report.after,
             "groups": [
                 {**scopes.as_json(names[scope]), "kind": kind, "jobs": count}
@@ -101,6 +104,11 @@ class BulkRequest:
             ],
             "first": [describe.as_json(job, names[job.scope]) for job in report.first],
         }
+
+
+def _print_outcomes(workflows: Mapping[str, int], prefix: str = "", err: bool = False) -> None:
+    for line in describe_outcomes(workflows):
+        click.echo(prefix + line, err=err)
 
 
 def _is_set(value: object) -> bool:
@@ -147,14 +155,25 @@ def retry(
 
     Give IDs or filter options. An ID that cannot be retried is reported on stderr and sets exit code 1; the remaining
     IDs are still processed.
+
+    Retrying a child also retries each workflow that has died of it, once none of its children is dead.
     """
+    workflows: dict[UUID, dict[str, int]] = {}
 
     def retry_one(queue: Queue, scope: Scope, job_id: UUID) -> JobRecord:
+        workflows[job_id] = predict_outcomes_by_id(queue, scope, job_id)
         if from_step is None:
-            return queue.retry(scope, job_id, actor=actor)
-        from telha_queue.workflows import retry_from
+            job = queue.retry(scope, job_id, actor=actor)
+        else:
+            from telha_queue.workflows import retry_from
 
-        return retry_from(queue, scope, job_id, arguments.step(from_step), actor=actor)
+            job = retry_from(queue, scope, job_id, arguments.step(from_step), actor=actor)
+        if not as_json:
+            _print_outcomes(workflows[job_id], prefix=f"{job_id}: ", err=True)
+        return job
+
+    def json_fields(job: JobRecord) -> dict[str, Any]:
+        return {"workflows": workflows[job.job_id]} if workflows[job.job_id] else {}
 
     if from_step is not None and not job_ids:
         raise CommandError("--from-step requires job IDs, and cannot be used with a filter")
@@ -162,7 +181,7 @@ def retry(
     if request.uses_filter(job_ids):
         request.run(path, as_json, actor)
     else:
-        change_each(ctx, path, as_json, job_ids, retry_one)
+        change_each(ctx, path, as_json, job_ids, retry_one, json_fields=json_fields)
 
 
 @click.command()

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Callable
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
 import click
@@ -19,7 +19,6 @@ from telha_queue.errors import (
     JobError,
     JobNotFound,
     PermissionDenied,
-    UnsupportedByEngine,
 )
 from telha_queue.facade import framework_tasks
 from telha_queue.job import JobRecord, JobState
@@ -58,7 +57,7 @@ def find_job_or_task(queue: Queue, text: str) -> JobRecord:
 def _jobs_of_task(queue: Queue, task_id: str) -> list[JobRecord]:
     try:
         return lookup.find_task(queue, None, task_id)[0].jobs
-    except (InvalidArgument, UnsupportedByEngine):  # not a possible header, or an older server
+    except InvalidArgument:  # not a possible header
         return []
 
 
@@ -69,6 +68,7 @@ def change_each(
     job_ids: tuple[UUID, ...],
     change: Callable[[Queue, Scope, UUID], JobRecord],
     outcome: Callable[[JobRecord], str] = describe.state_of,
+    json_fields: Callable[[JobRecord], dict[str, Any]] = lambda _: {},
 ) -> None:
     """Apply `change` to each job, in any scope, and print the outcome. Continues after a rejection, then exits 1."""
     any_rejected = False
@@ -83,9 +83,10 @@ def change_each(
                 exits.print_error(f"{error}{_retry_hint(queue, error)}")
                 any_rejected = True
             else:
-                click.echo(
-                    json.dumps(describe.as_json(job, names[job.scope])) if as_json else f"{job.job_id} {outcome(job)}"
-                )
+                if as_json:
+                    click.echo(json.dumps(describe.as_json(job, names[job.scope]) | json_fields(job)))
+                else:
+                    click.echo(f"{job.job_id} {outcome(job)}")
     if any_rejected:
         ctx.exit(exits.REJECTED)
 

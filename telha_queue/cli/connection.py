@@ -62,10 +62,8 @@ def worker_queue(path: str | None, *, create: bool = False) -> AbstractContextMa
 def open_and_log(address: str, is_directory: bool, create: bool, opener: Callable[[bool], Queue]) -> Queue:
     """Open a worker's queue with `opener(create)`, and log where it is and whether it is new."""
     if is_postgres_url(address):
-        from telha_queue.engines.optional import has_database
-
         queue = opener(create)
-        is_new = has_database(queue._engine) and queue._engine.database.is_new
+        is_new = queue._engine.capabilities.has_database and queue._engine.database.is_new
         address = redact(address)
     else:
         is_new = is_directory and _is_missing_or_empty(address)
@@ -188,7 +186,7 @@ def explain_open_errors(path: str, *, is_recovering: bool = False) -> Iterator[N
 def required_server(path: str | None) -> str | None:
     """Return the server to connect to, or None to use the directory, which keeps working when a server stops.
 
-    The directory's own server is required to check a token, or if it is an older release or runs as another user.
+    The directory's own server is required to check a token, or if it runs as another user.
     """
     if (server := _configured_server()) is not None:
         return server

@@ -11,6 +11,7 @@ import os
 import subprocess
 import sys
 from contextlib import ExitStack, closing, suppress
+from dataclasses import replace
 from importlib.util import cache_from_source
 from multiprocessing.connection import Pipe
 from typing import TYPE_CHECKING
@@ -23,6 +24,7 @@ from telha_queue.cli.dev_files import file_changes
 from telha_queue.cli.dev_worker import configure_output, run_worker, say
 from telha_queue.cli.exits import CommandError
 from telha_queue.cli.options import create_option, target_options
+from telha_queue.cli.serve import anonymous_option
 from telha_queue.errors import JobError
 
 if sys.platform == "win32":
@@ -44,19 +46,25 @@ _EXIT_SECS = 10
 @target_options
 @create_option
 @click.option("--http", metavar="ADDRESS", help="Dashboard address, or none (default 127.0.0.1:8640, or a free port).")
+@anonymous_option
 @click.option("--watch", type=click.Path(exists=True), multiple=True, help="Another directory to watch; repeatable.")
 def dev(
-    path: str | None, app: str | None, target: str | None, create: bool, http: str | None, watch: tuple[str, ...]
+    path: str | None,
+    app: str | None,
+    target: str | None,
+    create: bool,
+    http: str | None,
+    anonymous: bool,
+    watch: tuple[str, ...],
 ) -> None:
     """Run an App's worker and the dashboard, and reload when a Python file changes.
 
-    Prints a line for each finished attempt. After a reload, the jobs that have failed here run again at once, even if
-    they are dead. For development only.
+    Prints a link that signs a browser in to the dashboard, and a line for each finished attempt. After a reload, the
+    jobs that have failed here run again at once, even if they are dead. For development only.
     """
     from telha_queue.worker.processes.signals import ShutdownSignals
 
     found = require_target(target, app)
-    configure_output()
     if inherited := os.environ.pop(LINK_VARIABLE, None):
         descriptor, run_id = inherited.split()
         set_inheritable(int(descriptor), False)
@@ -65,10 +73,11 @@ def dev(
         watchfiles = import_extra("watchfiles", "cli")
     except MissingExtra as error:
         raise CommandError(str(error)) from None
+    configure_output().attach()
     logging.root.setLevel(logging.WARNING)
     is_code, roots = watchfiles.PythonFilter(), [str(found.root or os.getcwd()), *watch]
     say(f"watching {', '.join(roots)}; press Ctrl-C to stop")
-    with ShutdownSignals() as signals, closing(_Reloader(http)) as reloader:
+    with ShutdownSignals() as signals, closing(_Reloader(http, anonymous)) as reloader:
         batches = file_changes(watchfiles, roots)
         next(batches)  # starts watching, so that no change after the import is missed
         reloader.restart()
@@ -94,8 +103,9 @@ def _relative(file: str) -> str:
 class _Reloader:
     """The current worker process, and the queue and dashboard that stay open between workers."""
 
-    def __init__(self, http: str | None) -> None:
+    def __init__(self, http: str | None, anonymous: bool) -> None:
         self._http = http
+        self._anonymous = anonymous
         self._run_id = f"dev-{os.urandom(4).hex()}"
         self._process: subprocess.Popen[bytes] | None = None
         self._location: Location | None = None
@@ -154,20 +164,28 @@ class _Reloader:
         with suppress(ConnectionError):
             self._link.send(None)
         if queue is not None and self._http != "none":
-            say(self._serve(queue, location))
+            self._serve(queue, location)
 
-    def _serve(self, queue: Queue, location: Location) -> str:
-        """Start the dashboard, and describe where it is or how to get it."""
+    def _serve(self, queue: Queue, location: Location) -> None:
+        """Start the dashboard, and print where it is or how to get it."""
         from telha_queue.server.serve import Server
         from telha_queue.server.settings import DEFAULT_HTTP, ServerSettings
+        from telha_queue.server.sign_in import sign_in_advice
 
         if location.is_server:
-            return f"no dashboard here, and --http does not apply; use that of the server at {location.address}"
+            say(f"no dashboard here, and --http does not apply; use that of the server at {location.address}")
+            return
+        directory = location.address if location.is_directory else None
         for address in [self._http] if self._http else [DEFAULT_HTTP, "127.0.0.1:0"]:
             try:
                 settings = ServerSettings(grpc=None, http=address, grace_secs=1)
-                server = Server(queue, location.address if location.is_directory else None, settings)
-                return f"dashboard at {self._opened.enter_context(server).listeners[0].address}"
+                if self._anonymous:
+                    settings = replace(settings, anonymous=True)
+                server = Server(queue, directory, settings)
+                say(f"dashboard at {self._opened.enter_context(server).listeners[0].address}")
+                if advice := sign_in_advice(server, directory):
+                    say(advice)
+                return
             except JobError as error:
                 problem = f"no dashboard: {error}"
-        return problem
+        say(problem)

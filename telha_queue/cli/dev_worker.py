@@ -17,7 +17,7 @@ from telha_queue._internal.platform import IS_WINDOWS
 from telha_queue.cli.app_setting import Target
 from telha_queue.cli.exits import before_exit
 from telha_queue.errors import InvalidTransition, JobError, JobNotFound, UniqueConflict
-from telha_queue.job import JobRecord, JobState
+from telha_queue.job import JobRecord, JobState, was_replaced
 from telha_queue.render import describe
 from telha_queue.render.control_jobs import INTERNAL_KINDS
 from telha_queue.render.text import clipped, duration, plural, printable
@@ -25,6 +25,7 @@ from telha_queue.render.workers import leased_at
 from telha_queue.search import JobFilter
 
 if TYPE_CHECKING:
+    from telha_queue.cli.logs import CommandHandler
     from telha_queue.queue import Queue
 
 _GRACE_SECS = 2
@@ -38,15 +39,16 @@ def say(text: str, color: str | None = None) -> None:
     click.echo(f"{time.strftime('%X')} {styled}", err=True)
 
 
-def configure_output() -> None:
+def configure_output() -> CommandHandler:
     """Log in the format of `say`, except what the line of each attempt would repeat."""
-    from telha_queue.worker.root_logger import CommandHandler
+    from telha_queue.cli.logs import CommandHandler
 
-    handler = CommandHandler()
+    handler = CommandHandler(logging.Formatter("%(asctime)s %(message)s", "%X"))
     handler.addFilter(lambda record: record.module != "failure_log")
-    handler.install(logging.Formatter("%(asctime)s %(message)s", "%X"))
+    handler.stand_by()
     logging.getLogger("telha_queue.worker").setLevel(logging.WARNING)
     logging.getLogger("telha_queue.cli").setLevel(logging.INFO)
+    return handler
 
 
 def run_worker(target: Target, path: str | None, create: bool, link: Connection, run_id: str) -> int:
@@ -54,6 +56,7 @@ def run_worker(target: Target, path: str | None, create: bool, link: Connection,
     from telha_queue.cli.worker_app import app_location, open_app_queue
     from telha_queue.worker.monitoring.status import StatusLine
 
+    log_handler = configure_output()
     StatusLine.is_enabled = False
     is_open = threading.Event()
     threading.Thread(target=_follow, args=(link, is_open), name="telha-dev", daemon=True).start()
@@ -75,6 +78,7 @@ def run_worker(target: Target, path: str | None, create: bool, link: Connection,
                 say(f"retrying {plural(count, 'failed job')}")
         except JobError as error:
             say(f"cannot retry failed jobs: {error}", "yellow")
+        worker._worker_run_loop.on_open = log_handler.attach
         code = worker.run()
         before_exit(worker._prepare_exit(code).enforce)
     return code
@@ -93,10 +97,10 @@ def _follow(link: Connection, is_open: threading.Event) -> None:
 
 
 def retry_failed(queue: Queue, which: JobFilter) -> int:
-    """Make the matching jobs due now if a failure is their latest event, and count them."""
+    """Make the matching jobs due now if a failure is their latest event, unless they are replaced, and count them."""
     pages = [queue.search(which._replace(state=state), limit=1000) for state in (JobState.PENDING, JobState.DEAD)]
     count = 0
-    for job in (job for page in pages for job in page.jobs if _has_just_failed(job)):
+    for job in (job for page in pages for job in page.jobs if _has_just_failed(job) and not was_replaced(job)):
         with suppress(InvalidTransition, JobNotFound, UniqueConflict):
             if job.state is JobState.DEAD:
                 queue.retry(job.scope, job.job_id, actor="telha dev")

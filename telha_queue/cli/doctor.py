@@ -16,9 +16,9 @@ from telha_queue.cli import connection, exits, sharing, tables
 from telha_queue.cli.hints import command_hint
 from telha_queue.cli.options import queue_options
 from telha_queue.doctor.checks import CHECKS, diagnose
-from telha_queue.doctor.hosts import DirectoryHost, Host, host_of
+from telha_queue.doctor.hosts import DirectoryHost, OutdatedSchemaHost, host_of
 from telha_queue.doctor.results import NOT_APPLICABLE, NOT_CHECKED, PASSED, WARNING, Result
-from telha_queue.errors import JobError, ServerUnreachable, StorageError, StoreLocked, UnsupportedByEngine
+from telha_queue.errors import JobError, ServerUnreachable, StorageError, StoreLocked
 from telha_queue.render.text import plural, printable
 from telha_queue.server.tokens import Tokens
 
@@ -74,17 +74,18 @@ def _settings_log_disabled() -> Iterator[None]:
 
 def _check_database(url: str) -> list[Result]:
     from telha_queue.postgres.queue import PostgresQueue
+    from telha_queue.postgres.schema import latest_version, schema_version
 
+    version = schema_version(url, connection.SERVER_TIMEOUT_SECS)
+    if version < latest_version():
+        return diagnose(OutdatedSchemaHost(version, latest_version()))
     with PostgresQueue.inspect(url, connection.SERVER_TIMEOUT_SECS) as queue:
         return diagnose(host_of(queue, lambda: Tokens(queue).is_enabled))
 
 
 def _check_server(path: str | None) -> list[Result]:
     with connection.open_queue(path) as queue:
-        try:
-            return [Result(**fields) for fields in cast("ServerEngine", queue._engine).diagnose()]
-        except UnsupportedByEngine:
-            return diagnose(Host(queue, "the server is an older release; upgrade it"))
+        return [Result(**fields) for fields in cast("ServerEngine", queue._engine).diagnose()]
 
 
 def _check_directory(path: str) -> tuple[list[Result], JobError | exits.CommandError | None]:

@@ -15,7 +15,7 @@ import click
 
 from telha_queue.cli import arguments, exits, filters, listing
 from telha_queue.cli.connection import open_queue
-from telha_queue.cli.options import limit_option, queue_options
+from telha_queue.cli.options import covers_all_scopes, limit_option, queue_options
 from telha_queue.cli.progress import ProgressBar
 from telha_queue.config import SCHEDULE_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
@@ -25,7 +25,6 @@ from telha_queue.errors import (
     JobError,
     JobNotFound,
     PermissionDenied,
-    UnsupportedByEngine,
 )
 from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState
 from telha_queue.membership import IMPORTED_HEADER, Membership, is_deferred, is_guard
@@ -41,8 +40,9 @@ if TYPE_CHECKING:
 _LOOKUP_PARAMS = ("id_prefix", "idempotency_key")
 _DEPENDENCY_PURGED = (
     "warning: an import will reject job {job_id} and its dependents, because its dependency {purged_id} was purged; "
-    'to run it regardless, remove that id from its "waits_for"'
+    'to run it regardless, remove that id from its "depends_on"'
 )
+_COPY_REMEDY = "let it finish here, or move the queue with a snapshot or telha copy"
 _OMITS_POSTPONED = (
     "warning: the export omits the jobs that wait for room in a backlog; to include them, select jobs only by --scope "
     "and --state"
@@ -51,6 +51,7 @@ _OMITS_POSTPONED = (
 
 @click.command()
 @queue_options
+@covers_all_scopes
 @filters.filter_options
 @filters.ready_option
 @filters.archived_option
@@ -69,8 +70,8 @@ def export(
 ) -> None:
     """Write jobs with their payloads as JSON Lines, for telha jobs enqueue --jsonl.
 
-    Without filters, all live jobs are written, including finished ones. An import enqueues each as a new, pending job,
-    and restores the dependencies between them.
+    Without filters, all live jobs are written. The finished jobs that they depend on are added. An import stores
+    finished jobs as finished, except that it retries the dead jobs that --state dead has selected.
     """
     is_search = listing.uses_search(options, ready, _LOOKUP_PARAMS)
     # The queue is shared, because the reader may be slow, or may be an import into the same queue.
@@ -89,28 +90,31 @@ def export(
         first = list(islice(jobs, 1))  # an invalid or forbidden filter must not truncate the output file
         stream = None if dry_run else stack.enter_context(arguments.open_output(output))
         exporter = _Exporter(queue, stream, now_us, is_search)
+        stack.callback(exporter.close)
+        retries = which.state is JobState.DEAD
         is_on_terminal = stream is not None and stream.isatty()
         with ProgressBar(
             lambda: _count(queue, which, limit) if has_total else None, data_is_on_terminal=is_on_terminal
         ) as bar:
             try:
-                exporter.write(listing.drain(first), bar)
-                exporter.write(jobs, bar)
+                exporter.write(listing.drain(first), bar, retries)
+                exporter.write(jobs, bar, retries)
                 if has_pending and _has_postponed(queue, which.scope):
                     if has_all_pending:
                         exporter.write_postponed(which.scope, bar)
                     else:
                         bar.print_errors([_OMITS_POSTPONED])
+                exporter.write(exporter.finished_dependencies(), bar, retries=False)
             except (KeyboardInterrupt, JobError, OSError) as error:
                 if not isinstance(error, BrokenPipeError):
                     bar.print_errors(["the export is incomplete"])
                 raise
         omitted = _omitted_rules(queue) if exporter.has_unfinished else []
     click.echo(json.dumps(exporter.report()) if as_json else exporter.summary(), err=stream is sys.stdout.buffer)
-    if exporter.blocked and not is_whole:
+    if exporter.missing:
         click.echo(
-            f"warning: the export has {plural(exporter.blocked, 'job')} waiting for dependencies; an import rejects a "
-            "job whose dependencies are neither in the file nor in the target queue",
+            f"warning: the exported jobs depend on {plural(exporter.missing, 'other job')}, unfinished or purged; an "
+            "import rejects a job whose dependency is neither in the file nor in the target queue",
             err=True,
         )
     if exporter.unordered:
@@ -130,7 +134,7 @@ def export(
 def _omitted_rules(queue: Queue) -> list[str]:
     """Name what governs the jobs in this queue, but will not govern their copies."""
     omitted = []
-    with suppress(JobError):  # the export is complete, and an older server lacks some of these calls
+    with suppress(JobError):  # the export is complete, even if the token may not read these
         for name, read in (("pauses", queue.paused), ("limits", queue.limits), ("weights", queue.weights)):
             if read():
                 omitted.append(name)
@@ -140,7 +144,7 @@ def _omitted_rules(queue: Queue) -> list[str]:
 
 
 def _has_postponed(queue: Queue, scope: Scope | None) -> bool:
-    with suppress(PermissionDenied, UnsupportedByEngine):  # a server of an earlier release
+    with suppress(PermissionDenied):
         return bool(queue.data(JOBS_FAMILY).scan(b"" if scope is None else scope.key, limit=1))
     return False
 
@@ -151,8 +155,8 @@ def _is_current(job: JobRecord) -> bool:
 
 
 def _may_have_steps(job: JobRecord) -> bool:
-    """Whether this may be an unfinished workflow. Waits release a job and steps extend it, so others need no read."""
-    if job.state in FINISHED_STATES:
+    """Whether this may be a workflow to resume. Waits release a job and steps extend it, so others need no read."""
+    if job.state is JobState.COMPLETED:
         return False
     if IMPORTED_HEADER in job.headers or job.events_dropped:
         return True
@@ -164,6 +168,13 @@ def _waits_for(queue: Queue, job: JobRecord) -> list[UUID]:
     if job.state != JobState.DEAD:
         return list(job.waits_for)
     return _blockers(queue, job.scope, job.waits_for, job.dependency_policy)  # a dead job's list is not kept up to date
+
+
+def _dependencies_of(queue: Queue, job: JobRecord) -> list[UUID]:
+    """Return those that a copy must have. With the policy `proceed`, a job runs whatever has become of one."""
+    if job.dependency_policy != "proceed":
+        return list(job.depends_on)
+    return [each for each in job.depends_on if not _is_purged(queue, job.scope, each)]
 
 
 def _is_purged(queue: Queue, scope: Scope, job_id: UUID) -> bool:
@@ -182,6 +193,13 @@ def _blockers(queue: Queue, scope: Scope, dependencies: Iterable[UUID], policy: 
             if queue.get(scope, job_id).state not in released:
                 blockers.append(job_id)
     return blockers
+
+
+def _is_superseded(membership: Membership, job: JobRecord) -> bool:
+    """Whether another job has taken the place of one that could otherwise run again."""
+    if job.state is JobState.DEAD:
+        return bool(membership.refuse_retry(job))
+    return job.state is JobState.LEASED and job.replaced_by is not None
 
 
 def _is_exportable(queue: Queue, job: JobRecord, dependency: UUID) -> bool:
@@ -210,12 +228,13 @@ class _Exporter:
     """Writes and counts jobs. `stream` is None in a dry run, which loads only postponed payloads."""
 
     def __init__(self, queue: Queue, stream: IO[bytes] | None, now_us: int, is_newest_first: bool) -> None:
-        self.blocked = self.failed = self.unordered = 0
+        from telha_queue.cli.export_dependencies import Dependencies  # slow to import
+
+        self.missing = self.failed = self.unordered = 0
+        self._dependencies = Dependencies()
         self.has_unfinished = False
         self._is_newest_first = is_newest_first
-        self._ordered_limits = []
-        with suppress(UnsupportedByEngine):
-            self._ordered_limits = [limit for limit in queue.limits() if limit.ordered]
+        self._ordered_limits = [limit for limit in queue.limits() if limit.ordered]
         self._jobs = self._payload_bytes = 0
         self._states: Counter[JobState] = Counter()
         self._queue = queue
@@ -223,30 +242,45 @@ class _Exporter:
         self._stream = stream
         self._now_us = now_us
 
-    def write(self, jobs: Iterator[JobRecord], bar: ProgressBar) -> None:
-        """Write the jobs, skipping and reporting any whose payload cannot be read."""
-        from telha_queue.cli.job_lines import format_line  # slow to import, and not needed for --help
+    def close(self) -> None:
+        """Delete the temporary file."""
+        self._dependencies.close()
 
+    def write(self, jobs: Iterator[JobRecord], bar: ProgressBar, retries: bool) -> None:
+        """Write the jobs, skipping and reporting any that cannot be read. `retries` marks dead jobs for a retry."""
         for job in jobs:
             try:
-                waits_for = _waits_for(self._queue, job)
-                if waits_for and is_deferred(job):  # an import would reject it for want of its wake job
-                    waits_for = [each for each in waits_for if _is_exportable(self._queue, job, each)]
-                if self._stream is not None and _may_have_steps(job):
-                    self._stream.write(self._workflow_line(job, waits_for, bar))
-                elif self._stream is not None:
-                    is_superseded = job.state is JobState.DEAD and bool(self._membership.refuse_retry(job))
-                    self._stream.write(format_line(job, self._now_us, waits_for, True, is_superseded))
+                if self._stream is not None:
+                    self._stream.write(self._line(job, retries))
             except JobNotFound:  # purged since it was listed
                 continue
-            except CorruptRecord as error:
+            except (CorruptRecord, InvalidArgument) as error:
                 self.failed += 1
                 bar.print_errors([f"job {job.job_id} was not exported: {error}"])
                 continue
+            self._dependencies.add(job.scope, job.job_id, self._needed_by(job))
             self.unordered += self._loses_order(job)
-            self._count(job.state, job.payload_bytes, waits_for, bar)
+            self._count(job.state, job.payload_bytes, bar)
         if self._stream is not None:
             self._stream.flush()
+
+    def _needed_by(self, job: JobRecord) -> Iterable[UUID]:
+        if job.state is JobState.COMPLETED:
+            return ()
+        if is_deferred(job):  # which also depends on a wake job
+            return [each for each in job.depends_on if _is_exportable(self._queue, job, each)]
+        return _dependencies_of(self._queue, job)
+
+    def finished_dependencies(self) -> Iterator[JobRecord]:
+        """Yield the finished jobs that the written ones depend on, and that the filter has left out."""
+        while (missing := self._dependencies.pop_missing()) is not None:
+            job = None
+            with suppress(JobNotFound):
+                job = self._queue.get(*missing)
+            if job is not None and job.state in FINISHED_STATES:
+                yield job
+            else:
+                self.missing += 1
 
     def write_postponed(self, scope: Scope | None, bar: ProgressBar) -> None:
         """Write the jobs that wait for room in a backlog, as pending ones."""
@@ -270,40 +304,58 @@ class _Exporter:
             dependencies = [each for each in spec.depends_on or () if isinstance(each, UUID)]
             waits_for = [each for each in dependencies if each in jobs]
             waits_for += _blockers(self._queue, scope, dependencies, spec.dependency_policy)
-            if spec.dependency_policy != "proceed":  # a purged dependency may have died, so the job must not run
-                others = [each for each in dependencies if each not in waits_for and each != completed_id]
-                if purged := [each for each in others if _is_purged(self._queue, scope, each)]:
-                    waits_for += purged
-                    bar.print_errors([_DEPENDENCY_PURGED.format(job_id=job_id, purged_id=purged[0])])
+            # As in worker/postponed.py, a job runs without a purged dependency only if that cannot have mattered.
+            purged = [each for each in dependencies if each not in jobs and _is_purged(self._queue, scope, each)]
+            if needed := [each for each in purged if each != completed_id and spec.dependency_policy != "proceed"]:
+                waits_for += needed
+                bar.print_errors([_DEPENDENCY_PURGED.format(job_id=job_id, purged_id=needed[0])])
+            depends_on = [each for each in dependencies if each not in purged or each in needed]
             if self._stream is not None:
-                self._stream.write(format_spec_line(scope, spec, job_id, waits_for))
-            self._count(JobState.PENDING, len(spec.payload), waits_for, bar)
+                self._stream.write(format_spec_line(scope, spec._replace(depends_on=depends_on), job_id, waits_for))
+            self._dependencies.add(scope, job_id, [each for each in dependencies if each not in purged])
+            self._count(JobState.PENDING, len(spec.payload), bar)
 
-    def _count(self, state: JobState, payload_bytes: int, waits_for: list[UUID], bar: ProgressBar) -> None:
+    def _count(self, state: JobState, payload_bytes: int, bar: ProgressBar) -> None:
         self._jobs += 1
         self._states[state] += 1
         self._payload_bytes += payload_bytes
-        self.blocked += bool(waits_for)
         self.has_unfinished |= state not in FINISHED_STATES
         bar.update(self._jobs, f"{self._jobs:,} jobs")
 
-    def _workflow_line(self, job: JobRecord, waits_for: list[UUID], bar: ProgressBar) -> bytes:
-        """Return a line with the job's progress, or warn that it has to go without."""
-        from telha_queue.cli import job_lines, workflow_progress  # slow to import
+    def _line(self, job: JobRecord, retries: bool) -> bytes:
+        """Raises InvalidArgument for a workflow whose copy would repeat its steps."""
+        from telha_queue.cli.job_lines import format_line, max_line_chars  # slow to import, and not needed for --help
+
+        waits_for = _waits_for(self._queue, job)
+        if waits_for and is_deferred(job):  # an import would reject it for want of its wake job
+            waits_for = [each for each in waits_for if _is_exportable(self._queue, job, each)]
+        is_superseded = _is_superseded(self._membership, job)
+        progress, keeps_delay = self._progress(job) if _may_have_steps(job) and not is_superseded else (None, True)
+        line = format_line(
+            job,
+            self._now_us,
+            _dependencies_of(self._queue, job),
+            waits_for,
+            keeps_delay=keeps_delay,
+            is_superseded=is_superseded,
+            progress=progress,
+            retries=retries,
+        )
+        if progress is not None and len(line) > max_line_chars(self._queue.config.max_payload_bytes):
+            raise InvalidArgument(f"its steps are too large for a line; {_COPY_REMEDY}")
+        return line
+
+    def _progress(self, job: JobRecord) -> tuple[object, bool]:
+        """Return a workflow's progress, and whether its copy keeps its delay."""
+        from telha_queue.cli import workflow_progress  # slow to import
         from telha_queue.workflows.status import read_status
 
         status = read_status(self._queue, job, limit=1)
         keeps_delay = status is None or not status.is_suspended  # the copy must run to enqueue its wake jobs
         try:
-            progress = workflow_progress.read(self._queue, job)
-            line = job_lines.format_line(job, self._now_us, waits_for, keeps_delay, progress=progress)
-            if progress is None or len(line) <= job_lines.max_line_chars(self._queue.config.max_payload_bytes):
-                return line
-            problem = "they are too large for a line"
-        except (CorruptRecord, InvalidArgument, JobNotFound, PermissionDenied, UnsupportedByEngine) as error:
-            problem = str(error)
-        bar.print_errors([f"warning: if job {job.job_id} has workflow steps, its copy will repeat them: {problem}"])
-        return job_lines.format_line(job, self._now_us, waits_for, keeps_delay)
+            return workflow_progress.read(self._queue, job), keeps_delay
+        except (InvalidArgument, JobNotFound, PermissionDenied) as error:
+            raise InvalidArgument(f"its copy would repeat its steps: {error}; {_COPY_REMEDY}") from None
 
     def _loses_order(self, job: JobRecord) -> bool:
         """Whether an ordered limit covers the job, and its copy may not take the same place."""

@@ -46,9 +46,17 @@ filter_options = combine(
         type=click.Choice(list(parse.STATES), case_sensitive=False),
         help="pending, leased, completed or dead (aliases: runnable, running, done, failed).",
     ),
-    click.option("--kind", "kinds", multiple=True, metavar="PREFIX", help="Only kinds with this prefix; repeatable."),
+    click.option(
+        "--kind",
+        "kinds",
+        multiple=True,
+        metavar="KIND",
+        help="Only this kind or, if KIND ends in a colon or a dot, the kinds that start with it; repeatable.",
+    ),
     click.option("--retrying", is_flag=True, help="Only pending and leased jobs whose last attempt failed."),
     click.option("--signal", metavar="NAME", help="Only workflows that wait for this signal."),
+    click.option("--parent", metavar="ID", help="Only the children of this workflow, in order, even if archived."),
+    click.option("--step", metavar="STEP", help="With --parent, only those of the gather with this number or name."),
     click.option("--group", metavar="GROUP", help="Only jobs in this group."),
     click.option(
         "--text",

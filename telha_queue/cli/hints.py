@@ -20,6 +20,13 @@ def command_hint(*args: object) -> str:
     return shlex.join(["telha", *map(str, args), *_explicit_options(lambda name: name in _QUEUE_PARAMS)])
 
 
+def selection_hint(*args: str) -> str:
+    """Like `command_hint`, with the current filter options too, except those that `args` has."""
+    params = click.get_current_context().command.params
+    omitted = {"limit", "after", "as_json", *(param.name for param in params if param.opts[0] in args)}
+    return shlex.join(["telha", *args, *_explicit_options(lambda name: name not in omitted)])
+
+
 def next_page_hint(after: object, **replaced: str) -> str:
     """Return the current command line with --after set to the next cursor, and the `replaced` values of options."""
     args = click.get_current_context().command_path.split()

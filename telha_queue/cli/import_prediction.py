@@ -57,7 +57,7 @@ class EnqueuePredictor:
         unique = spec.unique
         owner = self._unique_owner(scope, unique.key) if unique else None
         if unique and owner and unique.on_conflict != "replace":
-            if unique.on_conflict == "return":
+            if unique.on_conflict == "return" and owner.kind == job.kind:
                 return PredictedJob(owner.job_id, False)
             if unique.on_conflict == "raise" or (owner.state, owner.kind) != (JobState.PENDING, job.kind):
                 raise UniqueConflict(owner.job_id, state=owner.state)

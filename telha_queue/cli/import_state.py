@@ -44,7 +44,7 @@ CREATE TEMP TABLE change (job_id BLOB, name TEXT, PRIMARY KEY (job_id, name));
 
 
 class Copy(NamedTuple):
-    """The job that a line became. `source_id` is None unless the line was exported, and `job_id` if it had expired."""
+    """The job that a line became. `source_id` is None unless the line was exported, and `job_id` if it must not run."""
 
     line: int
     scope: Scope
@@ -88,7 +88,7 @@ class ImportState:
             return None
         descriptor, path = tempfile.mkstemp(prefix="telha-import-", suffix=".ids")
         os.close(descriptor)
-        with _as_os_error(), closing(sqlite3.connect(path)) as saved:
+        with as_os_error(), closing(sqlite3.connect(path)) as saved:
             self._db.commit()
             self._db.backup(saved)
         return path
@@ -99,7 +99,7 @@ class ImportState:
             (line, scope.key, source_id and source_id.bytes, job_id and job_id.bytes, is_new)
             for line, scope, source_id, job_id, is_new in copies
         ]
-        with _as_os_error(), self._db:
+        with as_os_error(), self._db:
             self._db.executemany("INSERT OR REPLACE INTO copy VALUES (?, ?, ?, ?, ?)", rows)
 
     def has_copies(self) -> bool:
@@ -136,7 +136,7 @@ class ImportState:
         return self._first("SELECT 1 FROM left_to_workflow WHERE source_id = ?", source_id.bytes) is not None
 
     def keep_progress(self, source_id: UUID) -> None:
-        """Record that an exported job does not start again: its copy resumes, or its workflow has its outcome."""
+        """Record that an exported job does not start again: its copy resumes, or has finished."""
         self._first("INSERT OR IGNORE INTO kept_progress VALUES (?)", source_id.bytes)
 
     def keeps_progress(self, source_id: UUID) -> bool:
@@ -207,13 +207,14 @@ class ImportState:
 
     def _first(self, statement: str, *parameters: object) -> Any:
         """Execute a statement and return its first row, or None."""
-        with _as_os_error():
+        with as_os_error():
             return self._db.execute(statement, parameters).fetchone()
 
 
 @contextmanager
-def _as_os_error() -> Iterator[None]:
+def as_os_error() -> Iterator[None]:
+    """Turn the failure of a temporary database into an OSError."""
     try:
         yield
     except sqlite3.Error as error:
-        raise OSError(f"cannot write the import's temporary file ({error}); free space or set TMPDIR") from None
+        raise OSError(f"cannot write a temporary file ({error}); free space or set TMPDIR") from None

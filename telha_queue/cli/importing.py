@@ -20,15 +20,16 @@ from uuid import UUID
 
 import click
 
-from telha_queue._internal.named_tuples import field_values
-from telha_queue.cli import exits, job_lines, tables
+from telha_queue.cli import exits, import_outcomes, job_lines, tables
+from telha_queue.cli.app_setting import declared_options
 from telha_queue.cli.connection import open_queue
+from telha_queue.cli.import_outcomes import Outcome
 from telha_queue.cli.import_prediction import EnqueuePredictor, PredictedJob
 from telha_queue.cli.import_state import Copy, ImportState
 from telha_queue.cli.interrupts import Interrupts
 from telha_queue.cli.line_reader import Line, LineReader
 from telha_queue.cli.progress import ProgressBar
-from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS, SCHEDULE_KIND, SIGNAL_KIND, QueueConfig
+from telha_queue.config import GUARD_KIND, MAX_BATCH_BYTES, MAX_BATCH_JOBS, SCHEDULE_KIND, SIGNAL_KIND, QueueConfig
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import (
     BacklogFull,
@@ -40,13 +41,15 @@ from telha_queue.errors import (
     JobNotFound,
     PermissionDenied,
     UniqueConflict,
+    UnsupportedByEngine,
 )
-from telha_queue.facade.arguments import new_job
-from telha_queue.job import JobRecord, JobSpec, JobState, Outcomes
+from telha_queue.facade.arguments import blob, new_job
+from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, JobState, Outcomes
 from telha_queue.membership import (
     ALREADY_ENDED,
     ENQUEUED_AGAIN,
     IMPORTED_HEADER,
+    REPLACED,
     SUPERSEDED,
     Membership,
     moved_to,
@@ -56,8 +59,10 @@ from telha_queue.model.workflow_rows import place_of
 from telha_queue.render import scopes
 from telha_queue.render.text import plural
 from telha_queue.schedules.changes import merge_schedule
+from telha_queue.schedules.record import decode_record, name_in
 from telha_queue.scope import Scope
-from telha_queue.worker.scheduling.schedule_record import decode_record, name_in
+from telha_queue.transaction import outcome_command
+from telha_queue.worker.follow_ups import LEASE_HEADER
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
@@ -121,6 +126,11 @@ class _Job(NamedTuple):
         return [] if self.source is None else self.source.depends_on
 
     @property
+    def outcome(self) -> Outcome | None:
+        """How an exported job ended, unless its copy is to run. A finished signal is either sent again or skipped."""
+        return None if self.source is None or self.spec.kind == SIGNAL_KIND else self.source.outcome
+
+    @property
     def workflow_id(self) -> UUID | None:
         """The original id of the workflow that an exported job belongs to."""
         return None if self.source is None else workflow_id_of(self.spec)
@@ -136,6 +146,8 @@ class _Importer:
         self._created = self._existed = self._updated = 0
         self._carried: set[UUID] = set()
         """The jobs that this run has created from a workflow's line, and whose own lines have not been counted."""
+        self._finished: Counter[str] = Counter()
+        """Counts the created jobs that will not run, by state."""
         self._refused: Counter[str] = Counter()
         self._membership = None if queue is None else Membership(queue.find, queue.data(STEPS_FAMILY))
         self._queue = queue
@@ -143,6 +155,7 @@ class _Importer:
         self._now_us = tables.now_us if queue is None else queue.now_us
         self._max_payload_bytes = (QueueConfig.from_env() if queue is None else queue.config).max_payload_bytes
         self._defaults = defaults
+        self._tasks = declared_options()
         self._last_line = from_line - 1
         """Every line up to this one has been processed or skipped."""
         self._last_sent_line = 0
@@ -151,12 +164,10 @@ class _Importer:
         self._is_resumed = state.has_copies()
         self._is_postponing = False
         self._unsent: dict[Scope, list[_Job]] = {}
-        self._unsent_ids: set[UUID | None] = set()
+        self._unsent_ids: set[UUID] = set()
         self._unsent_schedules: set[tuple[Scope, str]] = set()
         self._problems: dict[int, str] = {}
         self._warnings: dict[int, str] = {}
-        self._notices: list[str] = []
-        """Warnings that hold even if the line creates a job."""
 
     def run(self, stream: io.BufferedIOBase) -> None:
         """Process the stream to its end."""
@@ -175,7 +186,7 @@ class _Importer:
 
     def report(self) -> dict[str, Any]:
         """Return the counts so far."""
-        counts: dict[str, Any] = {"created": self._created, "existed": self._existed}
+        counts: dict[str, Any] = {"created": self._created, "existed": self._existed, **self._finished}
         if self._updated:
             counts["schedules_updated"] = self._updated
         if self._prediction:
@@ -190,7 +201,9 @@ class _Importer:
         if self._prediction:
             return f"{self._created + self._existed} valid, {self.rejected} rejected{skipped}; nothing was enqueued"
         updated = f"; {plural(self._updated, 'schedule')} updated" if self._updated else ""
-        return f"{self._created} created, {self._existed} already existed, {self.rejected} rejected{skipped}{updated}"
+        states = ", ".join(f"{count} {state}" for state, count in sorted(self._finished.items()))
+        created = f"{self._created} created ({states})" if states else f"{self._created} created"
+        return f"{created}, {self._existed} already existed, {self.rejected} rejected{skipped}{updated}"
 
     def stop_notice(self) -> str:
         """Say how far the import got, and how to continue it. Saves the ids that the rest of the import needs."""
@@ -206,7 +219,7 @@ class _Importer:
         if self._last_sent_line >= first:
             notice += (
                 f"\nsome of lines {first} to {self._last_sent_line} may have been enqueued; "
-                "repeating one without an idempotency key would create a duplicate"
+                "repeating one that has no idempotency key and was not exported would create a duplicate"
             )
         return notice
 
@@ -219,8 +232,7 @@ class _Importer:
             problems, self._problems = self._problems, {}
             self.rejected += len(problems)
             notes, self._warnings = self._warnings | problems, {}
-            bar.print_errors([f"line {number}: {note}" for number, note in sorted(notes.items())] + self._notices)
-            self._notices.clear()
+            bar.print_errors([f"line {number}: {note}" for number, note in sorted(notes.items())])
 
     def _read(self, batch: list[Line]) -> None:
         """Enqueue or postpone new lines."""
@@ -274,9 +286,14 @@ class _Importer:
         try:
             if line.problem:
                 raise InvalidArgument(line.problem)
-            job = _Job(line.number, *job_lines.parse_line(line.text, self._defaults))
+            job = _Job(line.number, *job_lines.parse_line(line.text, self._defaults, self._tasks))
+            if (outcome := job.outcome) is not None:
+                outcome_command(*outcome)
+                blob("source.result", outcome.result or b"", min(self._max_payload_bytes, MAX_BATCH_BYTES))
+                if outcome.dead_reason is None or (job.spec.expires_at or 0) <= now_us:  # only a retry needs it
+                    job = job._replace(spec=job.spec._replace(expires_at=None))
             # Validate here, so that a dry run finds the same errors.
-            new_job(*field_values(job.spec), self._max_payload_bytes, now_us, lambda: now_us)
+            new_job(*job.spec, self._max_payload_bytes, now_us, lambda: now_us)
         except InvalidArgument as error:
             self._problems[line.number] = str(error)
             if job and job.source and type(job.spec.expires_at) is int and job.spec.expires_at <= now_us:
@@ -301,42 +318,73 @@ class _Importer:
         """Add a job to the next write, with the ids and times that apply in the target."""
         if job.spec.kind == SCHEDULE_KIND and self._merge_schedule(job):
             return
+        if job.source is None:
+            self._unsent.setdefault(job.scope, []).append(job)
+            return
         spec, source, workflow_id = job.spec, job.source, job.workflow_id
-        if not self._unsent_ids.isdisjoint(job.dependencies) or (workflow_id and workflow_id in self._unsent_ids):
+        if not self._unsent_ids.isdisjoint(job.dependencies) or workflow_id in self._unsent_ids:
             self._send()
-        if source and workflow_id:
-            if reason := self._refusal(spec, source, workflow_id):
-                self._refused[reason] += 1
-                if reason == ENQUEUED_AGAIN:
-                    self._state.leave_to_workflow(source.job_id)
-                elif reason == ALREADY_ENDED:
-                    self._state.keep_progress(source.job_id)
-                return
-            if new_id := self._state.new_id_of(workflow_id):
-                spec = _readdressed(spec, workflow_id, new_id) if spec.kind == SIGNAL_KIND else moved_to(spec, new_id)
-        if source and source.depends_on:
+        if reason := self._refusal(spec, source, workflow_id):
+            self._refused[reason] += 1
+            if reason == ENQUEUED_AGAIN:
+                self._state.leave_to_workflow(source.job_id)
+            elif reason in (SUPERSEDED, REPLACED):
+                self._state.add_copies([Copy(job.number, job.scope, source.job_id, None)])
+            return
+        if self._has_original(job):
+            self._existed += 1
+            self._state.add_copies([Copy(job.number, job.scope, source.job_id, source.job_id)])
+            return
+        if workflow_id and (new_id := self._state.new_id_of(workflow_id)):
+            spec = _readdressed(spec, workflow_id, new_id) if spec.kind == SIGNAL_KIND else moved_to(spec, new_id)
+        if spec.idempotency_key is None and spec.kind != SCHEDULE_KIND:  # a schedule is found by its name
+            spec = spec._replace(idempotency_key=job_lines.import_key(source.job_id))
+        if source.depends_on:
             restored = [self._dependency(job, old, old in source.waits_for) for old in source.depends_on]
             job_ids = dict.fromkeys([*(spec.depends_on or ()), *filter(None, restored)])
             spec = spec._replace(depends_on=list(job_ids))
-        if source and source.unique_until is not None and spec.unique and not isinstance(spec.unique.until, str):
+        if spec.kind == GUARD_KIND and LEASE_HEADER in (spec.headers or {}) and not source.waits_for:
+            spec = spec._replace(headers={**(spec.headers or {}), LEASE_HEADER: "0"})  # its job's copy has no lease
+        if source.unique_until is not None and spec.unique and not isinstance(spec.unique.until, str):
             left_us = source.unique_until - self._now_us()
             spec = spec._replace(unique=spec.unique._replace(until=left_us / 1_000_000) if left_us > 0 else None)
-        if source and source.progress is not None and self._resume(job._replace(spec=spec), source):
+        job = job._replace(spec=spec)
+        if source.progress is not None:
+            self._resume(job, source)
             return
-        self._unsent.setdefault(job.scope, []).append(job if spec is job.spec else job._replace(spec=spec))
-        self._unsent_ids.add(job.source_id)
+        if job.outcome is not None and not self._dies_at_once(job):
+            job = job._replace(spec=import_outcomes.parked(spec, job.outcome, self._now_us()))
+        self._unsent.setdefault(job.scope, []).append(job)
+        self._unsent_ids.add(source.job_id)
 
-    def _resume(self, job: _Job, source: job_lines.Source) -> bool:
-        """Enqueue a workflow with its progress. Returns False if the line must be enqueued like any other."""
+    def _has_original(self, job: _Job) -> bool:
+        """Whether the target has a dead line's own job, as after a restore. With a copy, a retry would run both."""
+        if job.source_id is None or job.outcome is None or job.outcome.dead_reason is None:
+            return False
+        return self._state_of(job.scope, job.source_id) is not None
+
+    def _dies_at_once(self, job: _Job) -> bool:
+        """Whether a dead dependency will kill a job. If that were parked, a retry would restore the wrong due time."""
+        if job.spec.dependency_policy != "cancel":
+            return False
+        ids = [each for each in job.spec.depends_on or () if isinstance(each, UUID)]
+        return any(self._state_of(job.scope, each) is JobState.DEAD for each in ids)
+
+    def _state_of(self, scope: Scope, job_id: UUID) -> JobState | None:
+        """Return None if the target lacks the job, or the token may not read it."""
+        with suppress(JobNotFound, PermissionDenied):
+            return None if self._queue is None else self._queue.get(scope, job_id).state
+        return None
+
+    def _resume(self, job: _Job, source: job_lines.Source) -> None:
+        """Enqueue a workflow with its progress."""
         from telha_queue.cli import workflow_progress  # slow to import
 
         self._send()
         queue = None if self._prediction else self._queue
         try:
-            original = workflow_progress.parse(source.job_id, job.spec, source.progress)
-            if why := workflow_progress.obstacle(queue, job.scope, original):
-                self._notices.append(f"line {job.number}: warning: the workflow will repeat its finished steps: {why}")
-                return False
+            original = workflow_progress.parse(source.job_id, job.spec, source.progress)._replace(outcome=job.outcome)
+            workflow_progress.check_restorable(queue, job.scope, original)
             (copy,) = self._enqueue(job.scope, [job._replace(spec=original.first_spec(self._now_us()))])
             if isinstance(copy, JobError):
                 raise copy
@@ -354,35 +402,43 @@ class _Importer:
             JobNotFound,
             PermissionDenied,
             UniqueConflict,
+            UnsupportedByEngine,
         ) as error:
             self._problems[job.number] = _describe(job, error)
             self._state.leave_to_workflow(source.job_id)  # its jobs come with it when the import is repeated
-            return True
+            return
         if is_own:
             self._state.keep_progress(source.job_id)
         self._record([(job, copy)])
-        self._count(copy)
-        return True
+        self._count(job, copy)
 
-    def _count(self, copy: JobRecord | PredictedJob) -> None:
+    def _count(self, job: _Job, copy: JobRecord | PredictedJob) -> None:
         """Count a line as created if this run has created its job, even from the line of the job's workflow."""
-        if copy.is_new or copy.job_id in self._carried:
-            self._carried.discard(copy.job_id)
-            self._created += 1
-        else:
+        if not copy.is_new and copy.job_id not in self._carried:
             self._existed += 1
+            return
+        self._carried.discard(copy.job_id)
+        self._created += 1
+        if job.outcome is not None:
+            self._finished["completed" if job.outcome.dead_reason is None else "dead"] += 1
 
-    def _refusal(self, spec: JobSpec, source: job_lines.Source, old_id: UUID) -> str | None:
-        """Return the reason to skip a workflow's job. A copy without its progress starts again."""
-        if self._state.keeps_progress(old_id):
-            return None if source.state in ("pending", "leased") else ALREADY_ENDED
-        if place_of(spec) is None:
-            return None
-        if self._state.new_id_of(old_id) not in (None, old_id) or self._state.is_left_to_workflow(old_id):
+    def _refusal(self, spec: JobSpec, source: job_lines.Source, workflow_id: UUID | None) -> str | None:
+        """Return the reason to skip an exported job. A workflow's copy that lacks its progress starts again."""
+        if workflow_id is None:
+            return REPLACED if source.is_superseded else None
+        if self._state.is_left_to_workflow(workflow_id):
+            return ENQUEUED_AGAIN
+        keeps_progress = self._state.keeps_progress(workflow_id)
+        starts_again = not keeps_progress and self._state.new_id_of(workflow_id) not in (None, workflow_id)
+        if place_of(spec) is None:  # a signal, which only a workflow that starts again needs twice
+            return ALREADY_ENDED if source.outcome is not None and not starts_again else None
+        if starts_again:
             return ENQUEUED_AGAIN
         if source.is_superseded:
             return SUPERSEDED
-        return None if self._membership is None else self._membership.refuse_import(spec, source.job_id)
+        if keeps_progress or self._membership is None:
+            return None
+        return self._membership.refuse_import(spec, source.job_id)
 
     def _merge_schedule(self, job: _Job) -> bool:
         """Apply an exported schedule to the target's. Returns False if the line must be enqueued like any other."""
@@ -412,60 +468,80 @@ class _Importer:
         copy = self._state.copy_of(job.scope, source_id)
         if copy is not None and (copy.job_id is not None or job.spec.dependency_policy == "proceed"):
             return copy.job_id
-        if is_awaited:
-            return source_id  # the enqueue fails unless the target has the original
-        if self._queue is None:
+        if self._queue is not None:
+            with suppress(PermissionDenied):
+                if earlier := self._queue.get_by_idempotency_key(job.scope, job_lines.import_key(source_id)):
+                    return earlier.job_id
+        # A deferred job reads no result of its workflow, or of its barrier, which is never exported.
+        if not is_awaited and job.workflow_id in job.dependencies and self._state_of(job.scope, source_id) is None:
             return None
-        try:
-            return None if self._queue.get(job.scope, source_id).state == JobState.DEAD else source_id
-        except (JobNotFound, PermissionDenied):
-            return None
+        return source_id  # the enqueue fails unless the target has the original
 
     def _send(self) -> None:
         unsent, self._unsent, self._unsent_ids = self._unsent, {}, set()
         self._unsent_schedules.clear()
         for scope, jobs in unsent.items():
-            self._store(scope, jobs)
+            # Unfinished jobs go first, since they have the better claim to a key and to room in a backlog.
+            for group in [job for job in jobs if job.outcome is None], [job for job in jobs if job.outcome is not None]:
+                while group:
+                    group = self._store(scope, group)
 
-    def _store(self, scope: Scope, jobs: list[_Job]) -> None:
-        """Enqueue one scope's jobs, and record their outcomes."""
+    def _store(self, scope: Scope, jobs: list[_Job]) -> list[_Job]:
+        """Enqueue one scope's finished or unfinished jobs, and record their copies. Returns those to store again."""
         sent_before = self._last_sent_line
         self._last_sent_line = max(sent_before, *(job.number for job in jobs))
         try:
-            outcomes = self._enqueue(scope, jobs)
-        except (InvalidArgument, PermissionDenied) as error:
+            copies = self._enqueue(scope, jobs)
+        except (InvalidArgument, PermissionDenied, UnsupportedByEngine) as error:
             if isinstance(error, InvalidArgument) and len(jobs) > 1:  # one job makes the batch too large
                 self._last_sent_line = sent_before
-                for job in jobs:
-                    self._store(scope, [job])
-                return
-            outcomes = [error] * len(jobs)
+                return [again for job in jobs for again in self._store(scope, [job])]
+            copies = [error] * len(jobs)
         except JobError as error:
             if getattr(error, "outcome", "none") == "none":
                 self._last_sent_line = sent_before
             raise
-        results = list(zip(jobs, outcomes, strict=True))
-        self._record((job, outcome) for job, outcome in results if not isinstance(outcome, JobError) and outcome.is_new)
-        displaced, existing = [], []
-        for job, outcome in results:
-            if isinstance(outcome, JobError):
-                self._problems[job.number] = _describe(job, outcome)
-            elif outcome.is_new:
-                self._created += 1
-                self._warnings.pop(job.number, None)
-            elif self._is_displaced(job, outcome):
-                displaced.append(job._replace(spec=job.spec._replace(unique=None)))
+        results = list(zip(jobs, copies, strict=True))
+        has_made_room = self._finish(scope, results)
+        self._record((job, copy) for job, copy in results if not isinstance(copy, JobError) and copy.is_new)
+        again, existing = [], []
+        for job, copy in results:
+            if isinstance(copy, BacklogFull) and has_made_room:
+                again.append(job)
+            elif self._is_displaced(job, copy):
+                again.append(job._replace(spec=job.spec._replace(unique=None)))
+            elif isinstance(copy, JobError):
+                self._problems[job.number] = _describe(job, copy)
             else:
-                self._count(outcome)
-                existing.append((job, outcome))
+                self._count(job, copy)
+                if copy.is_new:
+                    self._warnings.pop(job.number, None)
+                else:
+                    existing.append((job, copy))
         self._record(existing)
-        if displaced:
-            self._store(scope, displaced)
+        return again
+
+    def _finish(self, scope: Scope, results: list[tuple[_Job, JobRecord | PredictedJob | JobError]]) -> bool:
+        """Give the parked copies of finished jobs their outcomes. Returns whether there were any."""
+        outcomes: dict[UUID, Outcome] = {}
+        for job, copy in results:
+            if job.source is None or job.outcome is None or isinstance(copy, JobError) or not _is_copy(copy, job.spec):
+                continue
+            if isinstance(copy, JobRecord) and import_outcomes.is_parked(copy):
+                outcomes.setdefault(copy.job_id, job.outcome)
+            elif isinstance(copy, JobRecord) and copy.state not in FINISHED_STATES:
+                continue
+            self._state.keep_progress(job.source.job_id)
+        if self._queue is not None:
+            import_outcomes.record(self._queue, scope, [*outcomes.items()])
+        return bool(outcomes)
 
     def _enqueue(self, scope: Scope, jobs: list[_Job]) -> Sequence[JobRecord | PredictedJob | JobError]:
         if self._prediction:
             return [self._prediction.enqueue(job.number, scope, job.spec) for job in jobs]
         assert self._queue is not None
+        if jobs[0].outcome is not None:
+            import_outcomes.check_support(self._queue, scope)
         return _enqueue(self._queue, scope, [job.spec for job in jobs])
 
     def _record(self, results: Iterable[tuple[_Job, JobRecord | PredictedJob]]) -> None:
@@ -476,15 +552,25 @@ class _Importer:
             if job.source or self._is_postponing
         )
 
-    def _is_displaced(self, job: _Job, holder: JobRecord | PredictedJob) -> bool:
-        """Whether an unfinished job shared its unique key with another exported job, whose copy now holds it.
+    def _is_displaced(self, job: _Job, holder: JobRecord | PredictedJob | JobError) -> bool:
+        """Whether an exported job must be stored without its unique key, which another job holds.
 
-        Both jobs existed in the source, for example a running job and its waiting successor, so both must be kept.
+        A finished job always is. An unfinished one is if it shared the key with another exported job, as a running job
+        does with its waiting successor.
         """
-        source, unique = job.source, job.spec.unique
-        if source is None or unique is None or source.state not in ("pending", "leased"):
+        source = job.source
+        if source is None or job.spec.unique is None or job.spec.kind == SCHEDULE_KIND:
             return False
-        return job.spec.kind != SCHEDULE_KIND and self._state.was_created_for_another(holder.job_id, source.job_id)
+        if not isinstance(holder, UniqueConflict) and (isinstance(holder, JobError) or _is_copy(holder, job.spec)):
+            return False
+        if job.outcome is not None:
+            return True
+        return source.state != "dead" and self._state.was_created_for_another(holder.job_id, source.job_id)
+
+
+def _is_copy(job: JobRecord | PredictedJob, spec: JobSpec) -> bool:
+    """Whether the enqueue of an exported job returned its copy, rather than the holder of its unique key."""
+    return job.is_new or not isinstance(job, JobRecord) or job.idempotency_key == spec.idempotency_key
 
 
 def _readdressed(signal: JobSpec, old_id: UUID, new_id: UUID) -> JobSpec:
@@ -501,15 +587,15 @@ def _describe(job: _Job, error: JobError) -> str:
     if error.job_id not in job.dependencies:
         return f"depends_on: no job {error.job_id} in scope {label}"
     return (
-        f"the job waits for job {error.job_id}, which was not imported into scope {label} and does not exist there; "
-        "import both together, or remove source.waits_for to run it without waiting"
+        f"the job depends on job {error.job_id}, which was not imported into scope {label} and does not exist there; "
+        "import both together, or remove that id from source.depends_on to run the job without it"
     )
 
 
 def _enqueue(queue: Queue, scope: Scope, specs: list[JobSpec]) -> Outcomes:
     """Like `Queue.enqueue_many`, but a single job may exceed the byte limit of a batch."""
     if len(specs) > 1 or len(specs[0].payload) <= MAX_BATCH_BYTES:
-        return queue.enqueue_many(scope, specs)
+        return queue.enqueue_many(scope, specs, atomic=False)
     try:
         return [queue.enqueue(scope, **specs[0]._asdict())]
     except (BacklogFull, IdempotencyConflict, JobNotFound, UniqueConflict) as error:

@@ -13,11 +13,12 @@ from uuid import UUID
 import click
 
 from telha_queue.cli import arguments, exits, tables
+from telha_queue.cli.app_setting import declared_options, task_options, warn_of_unknown_kind
 from telha_queue.cli.by_id import change_each, find_job_or_task
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.filters import flag_of
 from telha_queue.cli.hints import command_hint
-from telha_queue.cli.options import create_option, integer_option, queue_options
+from telha_queue.cli.options import create_option, integer_option, print_default_scope, queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.cli.workflows import WorkflowParts
 from telha_queue.config import HARD_PAYLOAD_BYTES, MAX_ATTEMPTS
@@ -149,6 +150,8 @@ def enqueue(
 ) -> None:
     """Enqueue a job of KIND and print its ID, or import jobs with --jsonl.
 
+    With an app, the task's own priority, cost and attempt limit replace the defaults of those options.
+
     Each line of the --jsonl file is an object such as {"kind": "mail", "payload": {"to": "ada"}}, or a line from telha
     jobs export. KIND, --scope, --priority, --group, --cost and --max-attempts apply to lines that omit these fields. A
     bad line is reported on stderr and sets exit code 1; the remaining lines are still processed.
@@ -160,7 +163,9 @@ def enqueue(
         for name in explicit:
             if name not in (*_IMPORT_PARAMS, *_IMPORT_DEFAULTS, "path", "app", "as_json", "create"):
                 raise exits.CommandError(f"{flag_of(name)} cannot be used with --jsonl; set the field in each line")
-        defaults = {name: ctx.params[name] for name in _IMPORT_DEFAULTS if ctx.params[name] is not None}
+        defaults = {name: ctx.params[name] for name in _IMPORT_DEFAULTS if name in explicit} | {"scope": scope}
+        if declared_options() is not None:
+            print_default_scope()
         import_jobs(
             path, jsonl, defaults, from_line=from_line, id_map=id_map, create=create, dry_run=dry_run, as_json=as_json
         )
@@ -181,27 +186,26 @@ def enqueue(
     body = (payload or "").encode(errors="surrogateescape")
     if payload_file is not None:
         body = payload_file.read(HARD_PAYLOAD_BYTES + 1)
-    is_scope_explicit = "scope" in explicit
-    with open_queue(path, create=create) as queue, _explain_missing_dependency(scope, is_scope_explicit):
+    options: dict[str, Any] = {"priority": priority, "max_attempts": max_attempts, "cost": cost}
+    options |= {name: value for name, value in task_options(kind).items() if name in options and name not in explicit}
+    with open_queue(path, create=create) as queue, _explain_missing_dependency(scope, "scope" in explicit):
         job = queue.enqueue(
             scope,
             kind,
             body,
-            priority=priority,
             not_before=not_before,
             delay_secs=delay_secs,
             idempotency_key=idempotency_key,
-            max_attempts=max_attempts,
             expires_secs=expires_secs,
             unique=None if unique_key is None else unique_of(unique_key, unique_until, on_conflict, max_wait_secs),
             depends_on=depends_on,
             dependency_policy=dependency_policy,
             group=group,
-            cost=cost,
+            **options,
         )
         fields = {**describe.as_json(job, scopes.ScopeNames.of(queue)[job.scope]), "is_new": job.is_new}
-    if not is_scope_explicit:
-        click.echo("using scope system; pass --scope to choose another", err=True)
+    print_default_scope()
+    warn_of_unknown_kind(kind)
     if unique_key is not None or idempotency_key is not None:
         click.echo("created" if job.is_new else "exists", err=True)
     click.echo(json.dumps(fields) if as_json else str(job.job_id))

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable
-from contextlib import suppress
 from typing import Any
 
 import click
@@ -13,7 +12,6 @@ from telha_queue.cli import arguments, exits, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.hints import command_hint
 from telha_queue.cli.options import Command, ExplicitScope, create_option, integer_option, queue_options
-from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import Exact
 from telha_queue.limits import LIMIT_KEYS, MAX_LIMIT_JOBS, MAX_WEIGHT, Limit, LimitOverride, LimitUsage
 from telha_queue.queue import MAX_LIST, Queue
@@ -83,9 +81,7 @@ def list_limits(path: str | None, as_json: bool, name: str | None, max_keys: int
     with open_queue(path) as queue:
         selection = queue.limits() if name is None else [named_limit(queue, name)]
         usage = {limit: queue.limit_usage(limit.name, max_keys=max_keys) for limit in selection}
-        pages = dict.fromkeys(selection, overrides.OverridePage([], None))
-        with suppress(UnsupportedByEngine):
-            pages = {limit: overrides.read_page(queue, limit.name, max_keys) for limit in selection}
+        pages = {limit: overrides.read_page(queue, limit.name, max_keys) for limit in selection}
         now_us = queue.now_us()
     if as_json:
         items = [limits.as_json_of(limit) | {"usage": list(map(limits.usage_json, usage[limit]))} for limit in usage]
@@ -152,13 +148,13 @@ def set_limit(
     limit = Limit(kinds=(*prefixes, *map(Exact, exact_kinds)) or None, **fields)
     if limit.ordered and limit.running != 1:
         raise exits.CommandError("--ordered requires --running 1")
+    if starred := next((prefix for prefix in prefixes if prefix.endswith("*")), None):
+        raise exits.CommandError(f"--kind {starred} has no wildcard, because it is already a prefix; remove the *")
     require_rule(fields)
     with open_queue(path, create=create) as queue:
         queue.set_limit(**limit._asdict())
     summary = printable(f"{limit.name}: {limits.rules(limit)}, for {limits.target(limit)}")
     click.echo(json.dumps(limits.as_json_of(limit)) if as_json else summary)
-    if any(prefix.endswith("*") for prefix in prefixes):
-        exits.print_error("warning: --kind takes a prefix, so * matches only a literal asterisk")
 
 
 @click.command()

@@ -1,24 +1,16 @@
-"""Read numbered lines of Unicode text from a byte stream, in bounded memory."""
+"""Read numbered lines of UTF-8 text from a byte stream, in bounded memory."""
 
 from __future__ import annotations
 
 import codecs
 import io
-import json
 import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
 _CHUNK_BYTES = 1024 * 1024
-_BOM_BYTES = 4
-_MAX_SAMPLE_BYTES = 64 * 1024
-_ENCODINGS = ("utf-8", "utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be")
-_OBJECT_START = re.compile(r'\{\s*(?:"\w+"|\})', re.ASCII)
-_ERROR_HANDLER = "telha_queue.mark_undecodable"
-_UNDECODABLE = "\udfff"
-"""Replaces undecodable bytes. A lone surrogate cannot result from valid input."""
-
-codecs.register_error(_ERROR_HANDLER, lambda error: (_UNDECODABLE, getattr(error, "end")))  # noqa: B009
+_NOT_UTF8 = re.compile("[\0\udc80-\udcff]")
+"""A byte that could not be decoded, or a NUL, which is how UTF-16 and UTF-32 appear when they are read as UTF-8."""
 
 
 class Line(NamedTuple):
@@ -30,13 +22,12 @@ class Line(NamedTuple):
 
 
 class LineReader:
-    """Splits a stream of JSON objects at LF, CRLF or CR. Detects UTF-8, UTF-16 and UTF-32, with or without a BOM."""
+    """Splits a stream of JSON objects at LF, CRLF or CR."""
 
     def __init__(self, stream: io.BufferedIOBase, max_chars: int) -> None:
         self.read_bytes = 0
         self._stream = stream
         self._max_chars = max_chars
-        self._encoding = "utf-8"
         self._number = 0
         self._parts: list[str] = []
         self._chars = 0
@@ -52,32 +43,12 @@ class LineReader:
             yield [self._end_line("")]
 
     def _decode(self) -> Iterator[str]:
-        self._encoding, chunk = self._detect_encoding()
-        decoder = io.IncrementalNewlineDecoder(codecs.getincrementaldecoder(self._encoding)(_ERROR_HANDLER), True)
-        while chunk:
+        """Unlike `TextIOWrapper.read`, this returns what has arrived, so that a slow producer's jobs do not wait."""
+        decoder = io.IncrementalNewlineDecoder(codecs.getincrementaldecoder("utf-8")("surrogateescape"), True)
+        while chunk := self._stream.read1(_CHUNK_BYTES):
             self.read_bytes += len(chunk)
             yield decoder.decode(chunk)
-            chunk = self._stream.read1(_CHUNK_BYTES)
         yield decoder.decode(b"", final=True)
-
-    def _detect_encoding(self) -> tuple[str, bytes]:
-        """Return the stream's encoding, and the bytes that were read to find it.
-
-        A damaged first line can resemble UTF-16 or UTF-32, so these are chosen only if they yield the most JSON
-        objects. If no encoding yields any, a BOM decides, and the default is UTF-8.
-        """
-        sample = self._stream.read(_BOM_BYTES)
-        guess = json.detect_encoding(sample)
-        if guess.startswith("utf-8"):
-            return guess, sample
-        has_bom = guess not in _ENCODINGS
-        candidates = (guess, *_ENCODINGS) if has_bom else _ENCODINGS
-        while True:
-            chunk = self._stream.read1(_MAX_SAMPLE_BYTES)
-            sample += chunk
-            objects = {name: len(_OBJECT_START.findall(sample.decode(name, "replace"))) for name in candidates}
-            if any(objects.values()) or not chunk or len(sample) >= _MAX_SAMPLE_BYTES:
-                return max(candidates, key=objects.__getitem__), sample
 
     def _append(self, part: str) -> None:
         self._chars += len(part)
@@ -90,7 +61,7 @@ class LineReader:
         self._number, self._parts, self._chars = self._number + 1, [], 0
         if chars > self._max_chars:
             return Line(self._number, "", f"the line has {chars:,} characters; the limit is {self._max_chars:,}")
-        if (index := text.find(_UNDECODABLE)) >= 0:
-            encoding = self._encoding.removesuffix("-sig").upper()
-            return Line(self._number, "", f"invalid {encoding} at column {index + 1}; save the file as UTF-8")
-        return Line(self._number, text.lstrip("\ufeff"))  # concatenated files have a BOM in the middle
+        text = text.removeprefix("\ufeff")  # on any line, because files may have been concatenated
+        if invalid := _NOT_UTF8.search(text):
+            return Line(self._number, "", f"not UTF-8 text at column {invalid.start() + 1}; save the file as UTF-8")
+        return Line(self._number, text)

@@ -12,10 +12,10 @@ import click
 
 from telha_queue.cli import arguments, exits, filters, tables
 from telha_queue.cli.connection import open_queue
-from telha_queue.cli.options import limit_option, queue_options
+from telha_queue.cli.options import limit_option, print_default_scope, queue_options
 from telha_queue.cli.tables import now_us
-from telha_queue.data import STEPS_FAMILY
 from telha_queue.facade import framework_tasks
+from telha_queue.gathers import GatherReader
 from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.render import describe, scopes, waiting, workflows
 from telha_queue.render.control_jobs import CONTROL_PREFIX, INTERNAL_KINDS, is_completed_control, is_default_list
@@ -42,8 +42,8 @@ def list_jobs(path: str | None, as_json: bool, limit: int, after: str | None, re
     """List jobs, ordered by scope, state, priority and age, or search for them.
 
     --newest, --since, --until, --id, --text, --cause, --worker, --header, --idempotency-key, --retrying and --signal
-    start a search, which lists the newest jobs first. It stops after examining 10,000 jobs and prints the command that
-    continues it.
+    start a search, which lists the newest jobs first. So does --parent, which lists a workflow's children in order. A
+    search stops after examining 10,000 jobs and prints the command that continues it.
 
     The table omits completed control jobs, unless a filter other than --scope, --state, --since and --until is set.
     Pass --kind telha. to list them.
@@ -57,7 +57,7 @@ def list_jobs(path: str | None, as_json: bool, limit: int, after: str | None, re
         view = without_internal(queue)
         is_omitted = None if as_json or ready else _omitted_jobs(view, which)
         if is_search:
-            page = _search(view, which, is_omitted, limit, after)
+            page = search_page(view, which, is_omitted, limit, after)
         else:
             after_key = None if after_id is None else view.find(after_id).key
             page = queue_page(in_queue_order(view, which, ready, after_key), is_omitted, limit)
@@ -80,6 +80,8 @@ def list_jobs(path: str | None, as_json: bool, limit: int, after: str | None, re
         exits.warn_empty_scope(which.scope)
     elif not page.jobs:
         click.echo("no jobs match", err=True)
+    if not page.jobs:
+        print_default_scope()
     if is_omitted is not None:
         click.echo(f"completed control jobs are omitted; pass --kind {CONTROL_PREFIX} to list them", err=True)
     if page.after is not None:
@@ -96,7 +98,7 @@ def uses_search(options: filters.Options, ready: bool, search_params: tuple[str,
 
 def in_queue_order(queue: Queue, which: JobFilter, ready: bool, after: bytes | None = None) -> Iterator[JobRecord]:
     """Return the matching jobs by scope, state, priority and age. The filter must not have an ID or idempotency key."""
-    selection, steps = Selection(which, queue.now_us()), queue.data(STEPS_FAMILY)
+    selection, reader = Selection(which, queue.now_us()), GatherReader.of_queue(queue)
     indexed: dict[str, Any] = {name: getattr(which, name) for name in ("state", "kinds", "archived", "group")}
 
     def read(after: bytes | None) -> Iterator[JobRecord]:
@@ -107,7 +109,7 @@ def in_queue_order(queue: Queue, which: JobFilter, ready: bool, after: bytes | N
             if after is None:
                 return
 
-    return filter(lambda job: selection.matches(job, steps), read(after))
+    return filter(lambda job: selection.matches(job, reader), read(after))
 
 
 def drain(page: list[JobRecord]) -> Iterator[JobRecord]:
@@ -124,7 +126,7 @@ def _omitted_jobs(queue: Queue, which: JobFilter) -> IsOmitted | None:
     return None
 
 
-def _search(queue: Queue, which: JobFilter, is_omitted: IsOmitted | None, limit: int, after: str | None) -> JobPage:
+def search_page(queue: Queue, which: JobFilter, is_omitted: IsOmitted | None, limit: int, after: str | None) -> JobPage:
     """Collect up to `limit` matches, stopping at the first call that reaches the bound on examined jobs."""
     jobs: list[JobRecord] = []
     scanned = 0

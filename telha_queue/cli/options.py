@@ -4,22 +4,27 @@ from __future__ import annotations
 
 import functools
 import getpass
+from collections import Counter
 from collections.abc import Callable
 from typing import Any, TypeVar, cast
 
 import click
+from click.core import ParameterSource
 
 from telha_queue._internal.postgres_url import is_postgres_url
 from telha_queue._internal.text import environment_value
 from telha_queue.cli import arguments
 from telha_queue.cli.app_setting import APP_VARIABLE, adopt_app
 from telha_queue.cli.connection import PATH_VARIABLE, SERVER_KEY, SERVER_VARIABLE, directory_required
+from telha_queue.render.text import printable
+from telha_queue.scope import label
 
 Command = TypeVar("Command", bound=Callable[..., Any])
 
 ACTOR_VARIABLE = "TELHA_ACTOR"
 FALLBACK_ACTOR = "telha"
 _GROUP_KEY_PREFIX = "telha_queue.cli.group_option."  # in click's Context.meta
+_COVERS_ALL_SCOPES = "covers_all_scopes"  # an attribute of a command's function
 
 
 class EnvironmentOption(click.Option):
@@ -36,16 +41,40 @@ class ExplicitScope(click.Option):
 
 def _save_group_value(ctx: click.Context, param: click.Parameter, value: Any) -> None:
     if value:
+        _require_same_value(ctx, param, value)
         ctx.meta[_GROUP_KEY_PREFIX + str(param.name)] = value
 
 
+def _require_same_value(ctx: click.Context, param: click.Parameter, value: Any) -> None:
+    """Refuse an option that was passed with another value before the command name."""
+    if ctx.meta.get(_GROUP_KEY_PREFIX + str(param.name), value) != value:
+        raise _repeated(ctx, param)
+
+
+def _repeated(ctx: click.Context, param: click.Parameter) -> click.UsageError:
+    flags = " or ".join((param.opts[0], *param.secondary_opts))
+    return click.UsageError(f"{flags} is given more than once, but is not repeatable; pass it once", ctx)
+
+
+def refuse_repeated_options(command: click.Command, name: str, parent: click.Context | None, args: list[str]) -> None:
+    """Raise UsageError if a command's arguments repeat an option of which click would keep only the last value."""
+    # A resilient parser leaves every other error to the real one.
+    ctx = click.Context(command, parent, name, resilient_parsing=True, **command.context_settings)
+    _, _, given = command.make_parser(ctx).parse_args([*args])
+    for param, count in Counter(given).items():
+        is_switch = isinstance(param, click.Option) and param.is_flag and not param.secondary_opts
+        if count > 1 and not (param.multiple or is_switch):
+            raise _repeated(ctx, param)
+
+
 def _inherit(ctx: click.Context, param: click.Parameter, value: Any) -> Any:
-    """Use the value passed before the command name, unless the option was also passed after it."""
+    """Use the value that was passed before the command name, if there is one."""
     name = str(param.name)
-    command_line = click.core.ParameterSource.COMMANDLINE
-    if ctx.get_parameter_source(name) is command_line or _GROUP_KEY_PREFIX + name not in ctx.meta:
+    if _GROUP_KEY_PREFIX + name not in ctx.meta:
         return value
-    ctx.set_parameter_source(name, command_line)
+    if ctx.get_parameter_source(name) is ParameterSource.COMMANDLINE:
+        _require_same_value(ctx, param, value)
+    ctx.set_parameter_source(name, ParameterSource.COMMANDLINE)
     return ctx.meta[_GROUP_KEY_PREFIX + name]
 
 
@@ -58,7 +87,7 @@ def _save_database(ctx: click.Context, param: click.Parameter, value: str | None
     value = _inherit(ctx, param, value)
     if is_postgres_url(value):
         ctx.meta[SERVER_KEY] = value
-    elif value and ctx.get_parameter_source("server") is click.core.ParameterSource.COMMANDLINE:
+    elif value and ctx.get_parameter_source("server") is ParameterSource.COMMANDLINE:
         if any(other.name == "path" for other in ctx.command.params):
             raise directory_required("--server")
         raise click.BadParameter("expected a URL that starts with postgresql://")
@@ -74,6 +103,7 @@ def _current_user() -> str:
 path_option = click.option(
     "--path",
     metavar="DIR",
+    cls=EnvironmentOption,
     type=arguments.path,
     envvar=PATH_VARIABLE,
     callback=_inherit,
@@ -132,6 +162,20 @@ def limit_option(*names: str, default: int | None = None, help: str) -> Callable
     )
 
 
+def covers_all_scopes(command: Command) -> Command:
+    """Mark a command whose --scope defaults to all scopes even with an app. Place it below `queue_options`."""
+    vars(command)[_COVERS_ALL_SCOPES] = True
+    return command
+
+
+def print_default_scope() -> None:
+    """Name the scope that the current command uses, unless it has none or --scope has chosen it."""
+    ctx = click.get_current_context()
+    if (scope := ctx.params["scope"]) and ctx.get_parameter_source("scope") is not ParameterSource.COMMANDLINE:
+        others = " or --all-scopes to choose others" if "any_scope" in ctx.params else " to choose another"
+        click.echo(f"using scope {printable(label(scope))}; pass --scope{others}", err=True)
+
+
 def _with_app(command: Command) -> Command:
     """Add --app, which supplies the queue and the default of a --scope that the command already has."""
     options = getattr(command, "__click_params__", ())
@@ -141,10 +185,10 @@ def _with_app(command: Command) -> Command:
     def run(**_: Any) -> Any:
         ctx = click.get_current_context()
         app, params = adopt_app(ctx), ctx.params
-        if scope and ctx.get_parameter_source(scope.name) is click.core.ParameterSource.COMMANDLINE:
+        if scope and ctx.get_parameter_source(scope.name) is ParameterSource.COMMANDLINE:
             if params.get("any_scope"):
                 raise click.UsageError("pass --scope or --all-scopes, not both")
-        elif scope and app and app.scope and not params.get("any_scope"):
+        elif scope and app and app.scope and not (params.get("any_scope") or _COVERS_ALL_SCOPES in vars(command)):
             params[scope.name] = app.scope
         return command(**{name: value for name, value in params.items() if name not in ("app", "any_scope")})
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import re
 import sys
-import time
 from collections import deque
 
 import click
@@ -39,9 +38,8 @@ def output(path: str | None, as_json: bool, id_text: str, follow: bool, after: i
             job = find_job_or_task(queue, id_text)
             reader = OutputReader(queue, job.scope, job.job_id, after, json_line)
             stored = [] if follow else _surviving(reader, last_position(queue, job))
-            while follow and not reader.has_ended:
-                click.echo("".join(map(render, reader.read())), nl=False)
-                time.sleep(reader.pause_secs)
+            for event in reader.follow() if follow else ():
+                click.echo(render(event), nl=False)
         sys.stdout.writelines(map(render, stored))  # after closing, so that a slow pipe does not lock the directory
     finally:
         sys.stdout.write(text.line_end)

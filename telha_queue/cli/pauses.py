@@ -8,11 +8,13 @@ from typing import TYPE_CHECKING
 
 import click
 
-from telha_queue.cli import arguments, tables
+from telha_queue.cli import arguments, exits, tables
 from telha_queue.cli.connection import open_queue
-from telha_queue.cli.options import actor_option, queue_options
+from telha_queue.cli.hints import command_hint
+from telha_queue.cli.options import actor_option, covers_all_scopes, queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.errors import PermissionDenied
+from telha_queue.render import scopes
 from telha_queue.render.pauses import as_json_of, end_label, label, summary, unmatched_warning
 from telha_queue.render.text import duration, printable, timestamp
 from telha_queue.reports import Pause
@@ -22,14 +24,17 @@ if TYPE_CHECKING:
 
     from telha_queue.scope import Scope
 
+_MAX_NAMED_PAUSES = 10
+
 
 def _target_options(command: Callable[..., None]) -> Callable[..., None]:
-    kind = click.option("--kind", metavar="KIND", help="An exact kind, not a prefix; all kinds by default.")(command)
+    kind = click.option("--kind", metavar="KIND", help="A whole kind, not a prefix; all kinds by default.")(command)
     return click.option("--scope", metavar="SCOPE", type=arguments.scope, help="A scope; all scopes by default.")(kind)
 
 
 @click.command()
 @queue_options
+@covers_all_scopes
 @_target_options
 @click.option("--for", "duration_secs", metavar="DURATION", type=arguments.secs, help="End after this time, as in 10m.")
 @actor_option
@@ -57,18 +62,43 @@ def pause(
 
 @click.command()
 @queue_options
+@covers_all_scopes
 @_target_options
 def resume(path: str | None, as_json: bool, scope: Scope | None, kind: str | None) -> None:
-    """Remove the pause that matches --scope and --kind exactly."""
+    """Remove the pause that matches --scope and --kind exactly.
+
+    Exits with 1 if a wider pause still covers all of these jobs, or if there was no such pause and another one covers
+    some of them.
+    """
+    others: list[Pause] = []
     with open_queue(path) as queue:
         was_paused = queue.resume(scope, kind)
-    target = label(Pause(scope, kind, 0))
+        with suppress(PermissionDenied):  # a token may allow resuming but not reading
+            others = [each for each in queue.paused() if _overlaps(each, scope, kind)]
+    target = printable(label(Pause(scope, kind, 0)))
     if as_json:
         click.echo(json.dumps({"resumed": was_paused}))
     elif was_paused:
         click.echo(f"resumed: {target}")
-    else:
+    elif not others:
         click.echo(f"not paused: {target}", err=True)
+    for other in others[:_MAX_NAMED_PAUSES]:
+        exits.print_error(f"{label(other)} is still paused; to resume it: {_resume_hint(other)}")
+    if len(others) > _MAX_NAMED_PAUSES:
+        exits.print_error(f"to list all {len(others)} pauses: {command_hint('paused')}")
+    if any(not was_paused or (each.scope in (None, scope) and each.kind in (None, kind)) for each in others):
+        raise click.exceptions.Exit(exits.REJECTED)
+
+
+def _overlaps(other: Pause, scope: Scope | None, kind: str | None) -> bool:
+    """Whether a pause covers any job of this scope and kind."""
+    return (scope is None or other.scope in (None, scope)) and (kind is None or other.kind in (None, kind))
+
+
+def _resume_hint(other: Pause) -> str:
+    scope = () if other.scope is None else ("--scope", scopes.label(other.scope))
+    kind = () if other.kind is None else ("--kind", other.kind)
+    return command_hint("resume", *scope, *kind)
 
 
 @click.command()

@@ -3,19 +3,21 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
-from contextlib import suppress
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from typing import IO, TYPE_CHECKING, Any
 
 import click
 
 from telha_queue.cli import arguments, exits, tables
-from telha_queue.cli.app_setting import warn_of_unknown_kind
+from telha_queue.cli.app_setting import task_options, warn_of_unknown_kind
 from telha_queue.cli.connection import open_queue
-from telha_queue.cli.options import Command, create_option, integer_option, queue_options
+from telha_queue.cli.hints import command_hint
+from telha_queue.cli.options import Command, create_option, integer_option, print_default_scope, queue_options
 from telha_queue.cli.workers import periodic_table
 from telha_queue.config import HARD_PAYLOAD_BYTES, MAX_ATTEMPTS
-from telha_queue.errors import PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import PermissionDenied, ScheduleNotFound
 from telha_queue.job import JobSpec, Unique
 from telha_queue.limits import MAX_COST
 from telha_queue.render import describe, scopes
@@ -98,6 +100,9 @@ def _given(
         raise exits.CommandError("pass --payload or --payload-file, not both")
     if options["cron"] is not None and options["every_secs"] is not None:
         raise exits.CommandError("pass --cron or --every, not both")
+    for name, count in Counter(name for name, _ in headers).items():
+        if count > 1:
+            raise exits.CommandError(f"the header {name!r} is given more than once; give it one value")
     options["headers"] = dict(headers) or None
     if payload_file is not None:
         options["payload"] = payload_file.read(HARD_PAYLOAD_BYTES + 1)
@@ -115,9 +120,8 @@ def list_all(path: str | None, as_json: bool, scope: Scope | None) -> None:
     from telha_queue.schedules import list_schedules, report
 
     with open_queue(path) as queue:
-        rows, tasks = report.rows_of(queue, scope, list_schedules(queue, scope)), []
-        with suppress(UnsupportedByEngine):
-            tasks = periodic.schedules(queue, scope)
+        rows = report.rows_of(queue, scope, list_schedules(queue, scope))
+        tasks = periodic.schedules(queue, scope)
         now_us = queue.now_us()
     if as_json:
         click.echo(json.dumps({"schedules": [*map(periodic.as_json, tasks)], "stored": [*map(report.as_json, rows)]}))
@@ -148,11 +152,35 @@ def _table(rows: list[Row], now_us: int) -> tables.Table:
     return tables.Table(("STORED SCHEDULE", "SCOPE", "KIND", "NEXT RUN", "SCHEDULE"), lines)
 
 
+@contextmanager
+def _open(path: str | None, create: bool = False) -> Iterator[Queue]:
+    """Open the queue for a command on one schedule. If that is not found, add the cause to the error."""
+    with open_queue(path, create=create) as queue:
+        try:
+            yield queue
+        except ScheduleNotFound as error:
+            params = click.get_current_context().params
+            advice = _advice_for_missing(queue, params["scope"], params["name"])
+            raise exits.CommandError(f"{error}; {advice}", exits.code_of(error)) from None
+
+
+def _advice_for_missing(queue: Queue, scope: Scope, name: str) -> str:
+    from telha_queue.schedules.listing import find_schedules
+
+    with suppress(PermissionDenied):
+        if any(task.kind == name for task in periodic.schedules(queue, scope)):
+            enqueue = command_hint("jobs", "enqueue", name, "--payload", "{}", "--scope", scopes.label(scope))
+            return f"it is a periodic task, which its code defines; to run it now: {enqueue}"
+        if others := [other for (other, its_name), _ in find_schedules(queue) if its_name == name]:
+            return f"scope {scopes.label(others[0])} has one, so pass --scope"
+    return "telha schedules lists the names"
+
+
 def _apply(path: str | None, as_json: bool, action: Callable[[Queue], StoredSchedule], create: bool = False) -> None:
     """Print the schedule that an action returns."""
     from telha_queue.schedules import report
 
-    with open_queue(path, create=create) as queue:
+    with _open(path, create) as queue:
         schedule = action(queue)
         rows, now_us = [report.Row(schedule, None)], queue.now_us()
         with suppress(PermissionDenied):  # adding a schedule does not require the permission to read
@@ -181,14 +209,19 @@ def show(path: str | None, as_json: bool, name: str, scope: Scope) -> None:
 @click.option("--replace", is_flag=True, help="If NAME exists, replace its definition; a pause and a due tick stay.")
 @create_option
 def add(path: str | None, as_json: bool, name: str, scope: Scope, replace: bool, create: bool, **options: Any) -> None:
-    """Store a schedule NAME that enqueues a job of KIND at each tick."""
+    """Store a schedule NAME that enqueues a job of KIND at each tick.
+
+    With an app, the task's own priority, cost and attempt limit replace the defaults of those options.
+    """
     from telha_queue.schedules import add_schedule, set_schedule
 
     job, timing = _given(**options)
     if not timing.keys() & {"cron", "every_secs"}:
         raise exits.CommandError("pass --cron or --every, as in --cron '0 2 * * *' or --every 15m")
     store = set_schedule if replace else add_schedule
-    _apply(path, as_json, lambda queue: store(queue, scope, name, JobSpec(**job), **timing), create)
+    spec = JobSpec(**task_options(job["kind"]) | job)
+    _apply(path, as_json, lambda queue: store(queue, scope, name, spec, **timing), create)
+    print_default_scope()
     warn_of_unknown_kind(job["kind"])
 
 
@@ -206,9 +239,18 @@ def edit(path: str | None, as_json: bool, name: str, scope: Scope, **options: An
     job, timing = _given(**options)
     if not (job or timing):
         raise exits.CommandError("nothing to change; pass an option such as --cron or --payload")
-    _apply(path, as_json, lambda queue: edit_schedule(queue, scope, name, lambda old: old._replace(**job), **timing))
+    _apply(path, as_json, lambda queue: edit_schedule(queue, scope, name, lambda old: _edited(old, job), **timing))
     if "kind" in job:
         warn_of_unknown_kind(job["kind"])
+
+
+def _edited(old: JobSpec, changes: dict[str, Any]) -> JobSpec:
+    """Apply the changes. With another kind, the options that came from the old task are taken from the new one."""
+    kind = changes.get("kind", old.kind)
+    old_task, new_task = (JobSpec(each, **task_options(each)) for each in (old.kind, kind))
+    names = task_options(old.kind) | task_options(kind)
+    inherited = [name for name in names if getattr(old, name) == getattr(old_task, name)]
+    return old._replace(**{name: getattr(new_task, name) for name in inherited} | changes)
 
 
 @click.command()
@@ -235,7 +277,7 @@ def run(path: str | None, as_json: bool, name: str, scope: Scope) -> None:
     """Enqueue the job of the stored schedule NAME now, and print its ID."""
     from telha_queue.schedules import run_schedule
 
-    with open_queue(path) as queue:
+    with _open(path) as queue:
         job = run_schedule(queue, scope, name)
         click.echo(json.dumps(describe.as_json(job, scope)) if as_json else job.job_id)
 
@@ -246,6 +288,6 @@ def remove(path: str | None, as_json: bool, name: str, scope: Scope) -> None:
     """Delete the stored schedule NAME. The jobs that it has created stay."""
     from telha_queue.schedules import remove_schedule
 
-    with open_queue(path) as queue:
+    with _open(path) as queue:
         remove_schedule(queue, scope, name)
     click.echo(json.dumps({"removed": True}) if as_json else f"removed: {printable(name)}")

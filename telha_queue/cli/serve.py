@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 import os
 import signal
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 import click
@@ -21,12 +22,18 @@ from telha_queue.cli.connection import (
 )
 from telha_queue.cli.exits import LOCKED, CommandError, code_of, print_error
 from telha_queue.cli.options import create_option, log_option, storage_option
-from telha_queue.errors import InvalidPath, StoreLocked
+from telha_queue.errors import InvalidPath, JobError, StoreLocked
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
 
 NO_ADDRESS = "none"
+
+anonymous_option = click.option(
+    "--anonymous",
+    is_flag=True,
+    help="Give all local users full access on loopback, until a token is created. Also TELHA_ANONYMOUS=1.",
+)
 
 
 @click.command()
@@ -40,6 +47,7 @@ NO_ADDRESS = "none"
     help="Client address in addition to unix:telha.sock in the queue directory; repeatable. none disables that socket.",
 )
 @click.option("--http", metavar="ADDRESS", help="HTTP address: HOST:PORT, unix:PATH or none (default 127.0.0.1:8640).")
+@anonymous_option
 @click.option("--tls-cert", type=click.Path(dir_okay=False), help="PEM certificate chain; enables TLS on TCP.")
 @click.option("--tls-key", type=click.Path(dir_okay=False), help="PEM private key, if not in the certificate file.")
 @click.option("--behind-proxy", is_flag=True, help="Serve plain HTTP to a proxy that terminates TLS; requires tokens.")
@@ -71,16 +79,20 @@ def serve(path: str | None, create: bool, log_format: str, grpc_addresses: tuple
 
     Several servers can serve one queue on PostgreSQL. They have no default socket, so gRPC requires --grpc.
 
-    An address reachable from other machines requires a token, and a TLS certificate or, for HTTP, --behind-proxy.
+    Every TCP address requires a token. If the queue has none, a link that signs a browser in is printed to the
+    terminal. An address reachable from other machines also requires a TLS certificate or, for HTTP, --behind-proxy.
     """
     from telha_queue.cli.logs import configure_logging
     from telha_queue.server.serve import Server, import_listeners
     from telha_queue.server.settings import DEFAULT_GRPC, ServerSettings
+    from telha_queue.server.sign_in import sign_in_advice
 
     configure_logging(log_format)
     os.environ.setdefault("GRPC_VERBOSITY", "NONE")  # gRPC logs each bad header, so any client could flood the log
     logging.getLogger("mcp").setLevel(logging.WARNING)  # at INFO it logs startup, shutdown and every request
     overrides: dict[str, Any] = {name: value for name, value in options.items() if value is not None}
+    if not overrides["anonymous"]:
+        del overrides["anonymous"]  # the environment decides
     if overrides.get("http") == NO_ADDRESS:
         overrides["http"] = None
     directory = None if database_url() else require_path(path)
@@ -101,6 +113,9 @@ def serve(path: str | None, create: bool, log_format: str, grpc_addresses: tuple
                 is_http = settings.http is not None and position == len(server.listeners)
                 protocols = "HTTP and the dashboard" if is_http else "telha_queue.connect and gRPC"
                 click.echo(f"serving {protocols} at {listener.address}", err=True)
+            with suppress(JobError):  # the server logs why it cannot read the tokens
+                if not server._sessions.tokens.has_valid_token() and (advice := sign_in_advice(server, directory)):
+                    click.echo(advice, err=True)
             try:
                 server.wait()
             except InvalidPath as error:

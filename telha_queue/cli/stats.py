@@ -12,7 +12,7 @@ from telha_queue.cli import arguments, exits, pauses, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import queue_options
 from telha_queue.cli.tables import now_us
-from telha_queue.errors import PermissionDenied, UnsupportedByEngine
+from telha_queue.errors import PermissionDenied
 from telha_queue.job import JobState
 from telha_queue.render import counts, scopes
 from telha_queue.render.counts import STATES, ScopeCounts
@@ -79,15 +79,10 @@ def _ready(
     if not is_required and counts.total_of(entries)[JobState.PENDING] > counts.MAX_READY_SCAN_JOBS:
         click.echo("the backlog is large; pass --ready to count its ready jobs", err=True)
         return {}, None
-    try:
-        ready = counts.ready_by_scope(queue, entries)
-        with suppress(PermissionDenied):  # a token for several scopes cannot query them together
-            if len(entries) > 1:
-                return ready, queue.ready_count()
-    except UnsupportedByEngine:  # an older server
-        if is_required:
-            raise
-        return {}, None
+    ready = counts.ready_by_scope(queue, entries)
+    with suppress(PermissionDenied):  # a token for several scopes cannot query them together
+        if len(entries) > 1:
+            return ready, queue.ready_count()
     return ready, sum(sum(by_kind.values()) for by_kind in ready.values())
 
 

@@ -60,10 +60,7 @@ def create(
     if bool(scopes) == all_scopes:
         raise CommandError("pass either --all-scopes or at least one --scope")
     tokens = _open_tokens(path)
-    is_first = not tokens.is_enabled
     token = tokens.create(name, None if all_scopes else scopes, map(Permission, permissions), expires_secs=expires_secs)
-    if is_first:
-        click.echo("first token created: the server's loopback addresses now require a token", err=True)
     click.echo(json.dumps({"name": name, "token": token}) if as_json else token)
 
 

@@ -6,7 +6,6 @@ import json
 import threading
 from collections import Counter
 from collections.abc import Callable
-from contextlib import suppress
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 import click
@@ -17,7 +16,6 @@ from telha_queue.cli.connection import open_queue
 from telha_queue.cli.exits import NO_QUEUE, CommandError, print_error
 from telha_queue.cli.options import queue_options
 from telha_queue.cli.workers import WorkerReport, read_report
-from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import JobState
 from telha_queue.render import counts, pauses, schedules
 from telha_queue.render.control_jobs import listed_kinds
@@ -52,11 +50,20 @@ _PIPE_CHARS = 1000  # console width in a pipe, wide enough that nothing wraps
 @click.command()
 @click.option("--every-secs", type=arguments.secs, default=1.0, show_default=True, help="Refresh interval.")
 @click.option("--once", is_flag=True, help="Print once and exit.")
+@click.option(
+    "--by-scope", is_flag=True, help=f"Show the {_MAX_ROWS} scopes with the most unfinished jobs, not the kinds."
+)
 @queue_options
 @click.argument("addresses", metavar="[ADDRESS...]", nargs=-1)
 @click.pass_context
 def top(
-    ctx: click.Context, path: str | None, as_json: bool, every_secs: float, once: bool, addresses: tuple[str, ...]
+    ctx: click.Context,
+    path: str | None,
+    as_json: bool,
+    every_secs: float,
+    once: bool,
+    by_scope: bool,
+    addresses: tuple[str, ...],
 ) -> None:
     """Monitor a queue or its workers.
 
@@ -66,15 +73,17 @@ def top(
     """
     if any(map(is_postgres_url, addresses)):
         raise CommandError("expected the health address of a worker; pass a PostgreSQL URL with --server")
+    if addresses and by_scope:
+        raise CommandError("--by-scope shows the queue's scopes; omit it or the workers' addresses")
     uses_interval = bool(addresses) or not once
     if uses_interval and not 0.001 <= every_secs <= 86_400:
         raise CommandError(f"--every-secs must be from 1ms to 1d, got {every_secs:g}; pass --once to print once")
     if not addresses:
         with open_queue(path, is_brief=as_json or once) as queue:
             if as_json:
-                click.echo(json.dumps(_queue_json(sample_queue(queue, with_times=False))))
+                click.echo(json.dumps(_queue_json(sample_queue(queue, with_times=False, by_scope=by_scope))))
             else:
-                _display(lambda: sample_queue(queue), queue_view, every_secs, once)
+                _display(lambda: sample_queue(queue, by_scope=by_scope), queue_view, every_secs, once)
         return
     if as_json:
         sample = _sample_workers(addresses)
@@ -103,10 +112,11 @@ class QueueSample(NamedTuple):
     holders: list[LeaseHolder]
     paused: list[Pause]
     ready: dict[str, int] | None
-    """Ready jobs by kind, or None if the backlog is too large, or the server too old, to count them."""
-    report: WorkerReport | None = None
-    """None if the server is too old to list workers."""
-    times: RunTimes | None = None
+    """Ready jobs by kind, or None if the backlog is too large to count them."""
+    report: WorkerReport
+    times: RunTimes | None
+    scopes: list[counts.ScopeCounts] | None
+    """Every scope, busiest first, if that was requested. Only the first `_MAX_ROWS` have their wait."""
 
     @property
     def total(self) -> dict[JobState, int]:
@@ -114,21 +124,19 @@ class QueueSample(NamedTuple):
         return {state: sum(by_state[state] for by_state in self.kinds.values()) for state in counts.STATES}
 
 
-def sample_queue(queue: Queue, *, with_times: bool = True) -> QueueSample:
-    """Read the queue's counts, workers, schedules and pauses, and optionally its run times."""
+def sample_queue(queue: Queue, *, with_times: bool = True, by_scope: bool = False) -> QueueSample:
+    """Read the queue's counts, workers, schedules and pauses, and optionally its run times and scopes."""
     queue = without_internal(queue)
     now_us, since = queue.now_us(), queue.oldest_ready()
     leased = queue.list(state=JobState.LEASED, limit=MAX_LEASED_JOBS)
     wait_us = 0 if since is None else max(now_us - since, 0)
     kinds, ready = queue.counts_by_kind(), None
     if sum(by_state[JobState.PENDING] for by_state in kinds.values()) <= counts.MAX_READY_SCAN_JOBS:
-        with suppress(UnsupportedByEngine):
-            ready = queue.ready_counts_by_kind()
-    report = None
-    with suppress(UnsupportedByEngine):
-        report = read_report(queue)
-    times = run_times(queue, None, report.workers if report else ()) if with_times else None
-    return QueueSample(now_us, kinds, wait_us, holders_of(leased), queue.paused(), ready, report, times)
+        ready = queue.ready_counts_by_kind()
+    report = read_report(queue)
+    times = run_times(queue, None, report.workers) if with_times else None
+    scopes = counts.busiest_scopes(queue, _MAX_ROWS, now_us) if by_scope else None
+    return QueueSample(now_us, kinds, wait_us, holders_of(leased), queue.paused(), ready, report, times, scopes)
 
 
 def _queue_json(now: QueueSample) -> dict[str, Any]:
@@ -136,7 +144,7 @@ def _queue_json(now: QueueSample) -> dict[str, Any]:
         {"worker": holder.worker_id, "jobs": holder.jobs, "kinds": dict(holder.kinds), "first_at": holder.first_us}
         for holder in now.holders
     ]
-    report = {} if now.report is None else now.report.as_json()
+    report = now.report.as_json()
     return {
         "total": counts.by_state_name(now.total),
         "ready": None if now.ready is None else sum(now.ready.values()),
@@ -144,9 +152,10 @@ def _queue_json(now: QueueSample) -> dict[str, Any]:
         "kinds": {kind: counts.by_state_name(by_state) for kind, by_state in now.kinds.items()},
         "workers": workers,
         "paused": [pauses.as_json_of(holder) for holder in now.paused],
-        "listed_workers": report.get("workers"),
-        "unserved": report.get("unserved"),
-        "schedules": report.get("schedules"),
+        "listed_workers": report["workers"],
+        "unserved": report["unserved"],
+        "schedules": report["schedules"],
+        **({} if now.scopes is None else {"scopes": [counts.as_json(each, None) for each in now.scopes[:_MAX_ROWS]]}),
     }
 
 
@@ -162,12 +171,11 @@ def queue_view(now: QueueSample, before: QueueSample) -> RenderableType:
         "?" if now.ready is None else f"{sum(now.ready.values()):,}",
         duration(now.wait_us) if now.wait_us else "-",
     )
-    kinds = _table("kind", "jobs/s", *map(str, counts.STATES), "ready")
-    busiest = sorted(listed_kinds(now.kinds), key=lambda item: -item[1][JobState.PENDING] - item[1][JobState.LEASED])
-    for kind, by_state in busiest[:_MAX_ROWS]:
-        ready = "?" if now.ready is None else f"{now.ready.get(kind, 0):,}"
-        _add_row(kinds, kind, _rate(kind, now, before), *(f"{by_state[state]:,}" for state in counts.STATES), ready)
-    report = now.report or WorkerReport([], [], [])
+    if now.scopes is None:
+        busiest = _kinds_table(now, before)
+    else:
+        busiest = _scopes_table(now.scopes, before.scopes or [], now.now_us - before.now_us)
+    report = now.report
     unserved = _table("no worker for", "pending", "waiting", "scope")
     for entry in report.unserved[:_MAX_ROWS]:
         _add_row(unserved, entry.kind, f"{entry.pending:,}", duration(entry.wait_us), scope_label(entry.scope))
@@ -178,8 +186,29 @@ def queue_view(now: QueueSample, before: QueueSample) -> RenderableType:
     paused = _table("paused")
     for pause in now.paused[:_MAX_ROWS]:
         _add_row(paused, pauses.summary(pause, now.now_us))
-    sections = total, unserved, kinds, _times_table(now), _workers_table(now, report), periodic, paused
-    return Group(*(table for table in sections if table.rows or table is kinds))
+    sections = total, unserved, busiest, _times_table(now), _workers_table(now, report), periodic, paused
+    return Group(*(table for table in sections if table.rows or table is busiest))
+
+
+def _kinds_table(now: QueueSample, before: QueueSample) -> Table:
+    table = _table("kind", "jobs/s", *map(str, counts.STATES), "ready")
+    for kind, by_state in sorted(listed_kinds(now.kinds), key=lambda item: -counts.unfinished(item[1]))[:_MAX_ROWS]:
+        ready = "?" if now.ready is None else f"{now.ready.get(kind, 0):,}"
+        rate = _rate(by_state, before.kinds.get(kind), now.now_us - before.now_us)
+        _add_row(table, kind, rate, *(f"{by_state[state]:,}" for state in counts.STATES), ready)
+    return table
+
+
+def _scopes_table(scopes: list[counts.ScopeCounts], before: list[counts.ScopeCounts], elapsed_us: int) -> Table:
+    table = _table("scope", "jobs/s", *map(str, counts.STATES), "oldest ready")
+    earlier = {entry.scope: entry.counts for entry in before}
+    for scope, by_state, wait_us, _ in scopes[:_MAX_ROWS]:
+        rate, wait = _rate(by_state, earlier.get(scope), elapsed_us), duration(wait_us) if wait_us else "-"
+        _add_row(table, scope_label(scope), rate, *(f"{by_state[state]:,}" for state in counts.STATES), wait)
+    if others := scopes[_MAX_ROWS:]:
+        rest = counts.total_of(others)
+        _add_row(table, f"and {len(others):,} more", "", *(f"{rest[state]:,}" for state in counts.STATES), "")
+    return table
 
 
 def _times_table(now: QueueSample) -> Table:
@@ -214,12 +243,12 @@ def _load(info: WorkerInfo | None, running: int) -> str:
     return load_label(info) if info is not None and info.full_limits else str(running)
 
 
-def _rate(kind: str, now: QueueSample, before: QueueSample) -> str:
-    """Format a kind's completions per second. Jobs archived between the samples lower the result."""
-    if now.now_us <= before.now_us:
+def _rate(now: dict[JobState, int], before: dict[JobState, int] | None, elapsed_us: int) -> str:
+    """Format the completions per second between two counts. Jobs archived meanwhile lower the result."""
+    if elapsed_us <= 0:
         return "-"
-    done = now.kinds[kind][JobState.COMPLETED] - before.kinds.get(kind, now.kinds[kind])[JobState.COMPLETED]
-    return f"{max(done, 0) / (now.now_us - before.now_us) * 1e6:,.0f}"
+    done = now[JobState.COMPLETED] - (before or now)[JobState.COMPLETED]
+    return f"{max(done, 0) / elapsed_us * 1e6:,.0f}"
 
 
 class WorkersSample(NamedTuple):
@@ -268,8 +297,8 @@ def workers_view(sample: WorkersSample, previous: WorkersSample, secs: float) ->
     for job in sorted((job for worker in now for job in worker["running"]), key=lambda job: -job["secs"])[:_MAX_ROWS]:
         _add_row(running, f"{job['secs']:.1f} s", *(job[name] for name in ("kind", "attempt", "scope", "lane", "job")))
     # Workers on the same queue report the same pauses, so remove duplicates.
-    for pause in {tuple(pause.items()): pause for worker in now for pause in worker.get("paused", ())}.values():
-        ends = pauses.end_label(pause.get("until"), tables.now_us())  # an older worker reports no end
+    for pause in {tuple(pause.items()): pause for worker in now for pause in worker["paused"]}.values():
+        ends = pauses.end_label(pause["until"], tables.now_us())
         _add_row(paused, pause["scope"] or "all", pause["kind"] or "all", pause["actor"], ends)
     return Group(workers, lanes, kinds, scopes, running, *([paused] if paused.rows else []))
 

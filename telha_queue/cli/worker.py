@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import logging
 import os
 import re
 import sys
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Container, Mapping
 from contextlib import ExitStack
+from functools import partial
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
@@ -24,10 +26,13 @@ from telha_queue.errors import ConfigError, StoreLocked
 
 if TYPE_CHECKING:
     from telha_queue.app import App
+    from telha_queue.cli.logs import CommandHandler
     from telha_queue.queue import Queue
     from telha_queue.worker import Lane, Worker
     from telha_queue.worker.processes.exit_watchdog import ExitWatchdog
     from telha_queue.worker.processes.supervisor_link import SupervisorLink
+
+log = logging.getLogger("telha_queue.cli")
 
 MAX_PROCESSES = 512
 _LANE_FORMAT = "NAME:SLOTS[:borrow]=KIND[,KIND...]"
@@ -83,12 +88,6 @@ _POLICY_OPTIONS = (
         help="Retry errors that match no class and whose message contains TEXT, in any case",
     ),
     click.option("--unknown-errors", type=_choice("retry", "dead"), help="Effect of other errors (default retry)."),
-    click.option(
-        "--apply-max-attempts",
-        "applies_max_attempts",
-        is_flag=True,
-        help="Apply a task's max_attempts to jobs that were enqueued without a limit.",
-    ),
     click.option(
         "--lease-grace-secs",
         type=arguments.secs,
@@ -231,7 +230,7 @@ def _worker_arguments(options: Mapping[str, Any], module_name: str) -> dict[str,
 @click.option(
     "--log-level",
     type=_choice("debug", "info", "warning", "error", "critical"),
-    help="Lowest level to log on standard error (default info). The application's other log handlers keep theirs.",
+    help="Level of the root logger. The default is info, unless the application sets one.",
 )
 def worker(
     path: str | None,
@@ -254,12 +253,12 @@ def worker(
 
     A REF is MODULE:NAME, or a name in the tasks' module, or the name of a built-in exception.
     """
-    from telha_queue.cli.logs import configure_logging
+    from telha_queue.cli.logs import start_logging
     from telha_queue.worker.logs import enable_loggers
     from telha_queue.worker.processes.supervisor_link import SupervisorLink, current_link
 
     found = require_target(target, options.pop("app"))
-    log_handler = configure_logging(log_format, log_level)
+    log_handler = start_logging(log_format, log_level)
     QueueConfig.from_env()  # reject misspelled variables, which connecting to a server would not check
     if max_tasks is not None and max_tasks < 1:
         raise CommandError(f"--max-tasks must be at least 1, not {max_tasks}")
@@ -271,6 +270,7 @@ def worker(
         reject_on_windows("--processes", "start several workers, or give tasks process=True")
     link = SupervisorLink.inherit()
     if processes is not None and link is None:
+        log_handler.attach()  # the supervisor does not import the application
         raise click.exceptions.Exit(_supervise(processes))
     import_module("telha_queue.app")  # loading needs it, and it can overlap the wait
     if link is not None and not link.wait_to_load():
@@ -280,12 +280,11 @@ def worker(
     app, source = found.load()
     settings = _worker_arguments(options, found.name.partition(":")[0])
     enable_loggers()
-    log_handler.apply_level()
     with ExitStack() as stack:
         queue = _open(stack, app, path, create, found.name)
         instance = _build_worker(queue, app, source, settings, _explicit_flags(options))
         current_link.set(None)
-        log_handler.apply_level()  # a factory may have set up logging too
+        instance._worker_run_loop.on_open = partial(_attach_log, log_handler)
         if watchdog is not None:
             instance._guard_exit(watchdog)
         if link is None:
@@ -315,9 +314,16 @@ def _exit_watchdog(*, is_supervisor: bool) -> ExitWatchdog | None:
     return ExitWatchdog(is_supervisor=is_supervisor) if owns_process else None
 
 
+def _attach_log(log_handler: CommandHandler) -> None:
+    """Complete the log's set-up after the import, the factory and the lifespan, any of which may configure logging."""
+    log_handler.attach()
+    if log_handler not in logging.root.handlers and _explicit_flags(["log_format"]):
+        log.warning("--log-format does not apply, because the application has its own log handlers")
+
+
 def _run_supervised(instance: Worker, link: SupervisorLink) -> int:
     """Run the worker, and report a rejection or recycling explicitly, since a handler can exit with any code."""
-    from telha_queue.worker.worker import EXIT_RECYCLED
+    from telha_queue.worker.lifecycle.run_loop import EXIT_RECYCLED
 
     deadline = instance._stop_sequence.deadline
     try:
@@ -352,7 +358,8 @@ def _open(stack: ExitStack, app: App | None, path: str | None, create: bool, tar
 
 
 def _build_worker(queue: Queue, app: App | None, source: object, settings: dict[str, Any], flags: list[str]) -> Worker:
-    from telha_queue.worker import BytesTask, Task, Worker
+    from telha_queue.tasks.task import BytesTask, Task
+    from telha_queue.worker import Worker
     from telha_queue.worker.leasing.permissions import may_enqueue
     from telha_queue.worker.selection import select_tasks
 
@@ -377,7 +384,7 @@ def _build_worker(queue: Queue, app: App | None, source: object, settings: dict[
     return instance
 
 
-def _explicit_flags(options: dict[str, Any]) -> list[str]:
+def _explicit_flags(options: Container[str]) -> list[str]:
     """Return the flags of those `options` that were passed on the command line."""
     context = click.get_current_context()
     command_line = click.core.ParameterSource.COMMANDLINE

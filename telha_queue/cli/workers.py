@@ -37,7 +37,7 @@ class WorkerReport(NamedTuple):
 
 
 def read_report(queue: Queue, scope: Scope | None = None) -> WorkerReport:
-    """Read the report for a scope, or for all. Raises UnsupportedByEngine for an older server or owner."""
+    """Read the report for a scope, or for all."""
     return WorkerReport(queue.workers(scope), workers.unserved_kinds(queue, scope), schedules.schedules(queue, scope))
 
 

@@ -1,7 +1,7 @@
 """The `source.progress` of an exported workflow: its rows, its deferred jobs and the children that it waits for.
 
-The line is complete by itself, because a filter may omit the lines of those jobs. A copy has no id before it is
-enqueued, so it is *parked* in the far future until the rest is written. Those writes can be repeated.
+The line is complete by itself, because a filter may omit the lines of those jobs. A copy is parked until the rest is
+written; see import_outcomes.py. Those writes can be repeated.
 """
 
 from __future__ import annotations
@@ -14,27 +14,27 @@ from math import inf
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from telha_queue.cli.job_lines import format_line, import_key
-from telha_queue.config import WAKE_KIND
+from telha_queue.cli import import_outcomes
+from telha_queue.cli.import_outcomes import Outcome
+from telha_queue.cli.job_lines import format_line, import_key, source_of
+from telha_queue.config import CONTROL_KINDS, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound, PermissionDenied
+from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound
 from telha_queue.facade import arguments as check
 from telha_queue.facade.batching import batches
 from telha_queue.job import FINISHED_STATES, MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, explained_error
-from telha_queue.membership import DEADLINE_PASSED, IMPORTED_HEADER, RACE_LOST, moved_to
+from telha_queue.membership import DEADLINE_PASSED, IMPORTED_HEADER, RACE_LOST, moved_to, workflow_id_of
 from telha_queue.model.workflow_rows import PORTABLE_TYPES, RowKeys, Rows, step_fields
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.worker.codecs.job_fields import job_of
-from telha_queue.workflows.children import children_at
+from telha_queue.tasks.codecs.job_fields import job_of
+from telha_queue.workflows.children import own_children_at
 from telha_queue.workflows.control import barrier
 from telha_queue.workflows.steps import IMPORT_EVENT, Step, decode_step, encode_step, last_retry
 
-_PARKED_US = 5 * 365 * 86_400 * 1_000_000
-
 
 def read(queue: Queue, workflow: JobRecord) -> dict[str, Any] | None:
-    """Return the progress of an unfinished workflow, if any. Raises InvalidArgument if it cannot be restored."""
+    """Return the progress of a workflow that may run again. Raises InvalidArgument if it cannot be restored."""
     keys = Rows(queue, workflow.scope, workflow.job_id)
     if not (rows := dict(keys.scan(keys.steps))):
         return None
@@ -45,12 +45,14 @@ def read(queue: Queue, workflow: JobRecord) -> dict[str, Any] | None:
     for key, row in rows.items():
         if key.startswith(keys.steps) and key != keys.rewind:
             step = decode_step(row)
-            retry_event = 0 if last_retry(workflow) > step.retry_event else IMPORT_EVENT
+            is_retried = workflow.state is JobState.DEAD or last_retry(workflow) > step.retry_event
+            retry_event = 0 if is_retried else IMPORT_EVENT
             rows[key] = encode_step(step._replace(retry_event=retry_event, lease=0, output=0))
         elif key.startswith(keys.deferred):
             job = queue.get_by_idempotency_key(workflow.scope, row.decode(errors="replace"))
             if job is not None and job.state not in FINISHED_STATES:
                 jobs.append((job, None))
+    jobs += [(job, None) for job in _completed_dependencies(queue, workflow, [job for job, _ in jobs])]
     jobs.sort(key=lambda pair: pair[0].job_id)  # dependencies first
     known = {workflow.job_id, *(job.job_id for job, _ in jobs)}
     return {
@@ -59,12 +61,23 @@ def read(queue: Queue, workflow: JobRecord) -> dict[str, Any] | None:
     }
 
 
+def _completed_dependencies(queue: Queue, workflow: JobRecord, jobs: list[JobRecord]) -> Iterator[JobRecord]:
+    """Yield the other jobs whose results these may read."""
+    unfinished = [job for job in jobs if job.state is not JobState.COMPLETED]
+    needed = {each for job in unfinished for each in job.depends_on if each not in job.waits_for}
+    for job_id in needed - {workflow.job_id, *(job.job_id for job in jobs)}:
+        with suppress(JobNotFound):
+            job = queue.get(workflow.scope, job_id)
+            if job.state is JobState.COMPLETED and job.kind not in CONTROL_KINDS:
+                yield job
+
+
 def _collect(
     queue: Queue, workflow: JobRecord, step: Step, rows: dict[bytes, bytes]
 ) -> list[tuple[JobRecord, str | None]]:
     """Add the results of an open step to `rows`. Return its other children, with the error of any that must not run."""
     keys = Rows(queue, workflow.scope, workflow.job_id)
-    jobs = children_at(queue, workflow.scope, workflow.job_id, step, range(step.enqueued))
+    jobs = own_children_at(queue, workflow.scope, workflow.job_id, step, range(step.enqueued))
     children = {
         keys.result(step.number, position): child
         for position, child in enumerate(jobs)
@@ -76,7 +89,8 @@ def _collect(
         if step.type == "first" and any(each.startswith(keys.results(step.number)) for each in rows):
             others.append((child, RACE_LOST))
         elif step.until is not None and (child.ended_at or queue.now_us()) > step.until:
-            others.append((child, DEADLINE_PASSED))
+            # A retry of the workflow accepts a late result.
+            others.append((child, None if child.state is JobState.COMPLETED else DEADLINE_PASSED))
         elif child.state is JobState.COMPLETED:
             rows[key] = child.result or b""
         else:
@@ -88,8 +102,10 @@ def _describe(queue: Queue, job: JobRecord, error: str | None, known: set[UUID])
     waits_for = job.waits_for if error is None else ()
     if any(each not in known and queue.get(job.scope, each).kind != WAKE_KIND for each in waits_for):
         raise InvalidArgument(f"its job {job.job_id} waits for a job outside the workflow")
-    progress = read(queue, job) if job.lease_generation or IMPORTED_HEADER in job.headers else None
-    line = format_line(job, queue.now_us(), filter(known.__contains__, waits_for), progress is None, progress=progress)
+    may_resume = job.state is not JobState.COMPLETED and (job.lease_generation or IMPORTED_HEADER in job.headers)
+    progress = read(queue, job) if may_resume else None
+    exported = [each for each in waits_for if each in known]
+    line = format_line(job, queue.now_us(), job.depends_on, exported, keeps_delay=progress is None, progress=progress)
     return {"line": json.loads(line), "error": error}
 
 
@@ -100,30 +116,16 @@ class Carried(NamedTuple):
     spec: JobSpec
     rows: dict[bytes, bytes]
     jobs: list[Carried]
-    waits_for: tuple[UUID, ...] = ()
-    error: str | None = None
-    """If set, the copy is cancelled with this text."""
-
-    @property
-    def starts_parked(self) -> bool:
-        """Whether the copy must not run until it has been restored or cancelled."""
-        return bool(self.rows) or self.error is not None
+    outcome: Outcome | None = None
+    depends_on: tuple[UUID, ...] = ()
+    waits_for: frozenset[UUID] = frozenset()
 
     def first_spec(self, now_us: int) -> JobSpec:
         """Return the job to enqueue. Its key lets a repeated import find it."""
-        spec = self.spec
-        if not self.starts_parked:
-            return spec
-        return spec._replace(
-            headers={**(spec.headers or {}), IMPORTED_HEADER: str(self.job_id)},
-            idempotency_key=spec.idempotency_key or import_key(self.job_id),
-            not_before=_before_expiry(spec, now_us + _PARKED_US),
-            delay_secs=None,
-        )
-
-
-def _before_expiry(job: JobSpec | JobRecord, time_us: int) -> int:
-    return time_us if job.expires_at is None else min(time_us, job.expires_at - 1)
+        spec = self.spec._replace(idempotency_key=self.spec.idempotency_key or import_key(self.job_id))
+        if self.rows:
+            spec = spec._replace(headers={**(spec.headers or {}), IMPORTED_HEADER: str(self.job_id)})
+        return import_outcomes.parked(spec, self.outcome, now_us) if self.rows or self.outcome else spec
 
 
 def parse(job_id: UUID, spec: JobSpec, progress: Any) -> Carried:
@@ -133,16 +135,27 @@ def parse(job_id: UUID, spec: JobSpec, progress: Any) -> Carried:
     try:
         rows = {bytes.fromhex(key): b64decode(row, validate=True) for key, row in progress["rows"].items()}
         _check_rows(rows)
-        jobs = []
-        for each in progress["jobs"]:
-            if not isinstance(each["error"], str | None):
-                raise TypeError("the error of a job must be a string or null")
-            source = each["line"]["source"]
-            job = parse(UUID(source["job_id"]), job_of(each["line"], {})[1], source.get("progress"))
-            jobs.append(job._replace(waits_for=tuple(map(UUID, source.get("waits_for", ()))), error=each["error"]))
+        jobs = [_parse_job(each["line"], each["error"]) for each in progress["jobs"]]
     except (ValueError, TypeError, KeyError, AttributeError, CorruptRecord) as error:
         raise InvalidArgument(f"source.progress is damaged ({error}); remove it to start the workflow again") from None
     return Carried(job_id, spec, rows, jobs)
+
+
+def _parse_job(line: Any, error: Any) -> Carried:
+    """A job with an error must not run. Unless it was dead already, its workflow would have cancelled it."""
+    if not isinstance(error, str | None):
+        raise TypeError("the error of a job must be a string or null")
+    spec = job_of(line, {})[1]
+    if (source := source_of(line["source"], spec)) is None:
+        raise ValueError("a job has no id")
+    outcome = source.outcome
+    if error is not None:
+        reason = None if outcome is None or error in (DEADLINE_PASSED, RACE_LOST) else outcome.dead_reason
+        outcome = Outcome(None, reason or "cancelled", check.error_text(error), spec.not_before)
+    if outcome is not None:
+        spec = spec._replace(expires_at=None)
+    job = parse(source.job_id, spec, source.progress)
+    return job._replace(outcome=outcome, depends_on=tuple(source.depends_on), waits_for=source.waits_for)
 
 
 def _check_rows(rows: dict[bytes, bytes]) -> None:
@@ -157,52 +170,55 @@ def _check_rows(rows: dict[bytes, bytes]) -> None:
             decode_step(row)
 
 
-def obstacle(queue: Queue | None, scope: Scope, original: Carried) -> str | None:
-    """Return why a workflow cannot be imported with its progress, or None. A dry run has no queue."""
+def check_restorable(queue: Queue | None, scope: Scope, original: Carried) -> None:
+    """Raise the error with which `restore` would leave a copy parked. A dry run has no queue."""
     if job_id := next(_with_full_headers(original), None):
-        return f"job {job_id} has no room for the header {IMPORTED_HEADER}"
-    try:
-        if queue is not None:
-            _check_rights(queue, scope)
-    except PermissionDenied as error:
-        return str(error)
-    return None
+        raise InvalidArgument(
+            f"job {job_id} has no room for the header {IMPORTED_HEADER}, which a workflow needs to resume; remove one "
+            "of its headers, or remove source.progress to start it again"
+        )
+    if queue is None:
+        return
+    with suppress(JobNotFound):  # no job has the nil id, so nothing changes
+        queue.reschedule(scope, UUID(int=0), delay_secs=0)
+    with queue.transaction() as tx:
+        tx.delete(STEPS_FAMILY, Rows(queue, scope, UUID(int=0)).open_step)
+    if _has_outcomes(original):
+        import_outcomes.check_support(queue, scope)
+
+
+def _has_outcomes(original: Carried) -> bool:
+    return original.outcome is not None or any(map(_has_outcomes, original.jobs))
 
 
 def _with_full_headers(original: Carried) -> Iterator[UUID]:
     """Yield the jobs that need the import header and have no room. Raises InvalidArgument for invalid headers."""
     has_room = check.has_room_for_header(original.spec.headers or {}, IMPORTED_HEADER, str(original.job_id))
-    if original.starts_parked and not has_room:
+    if original.rows and not has_room:
         yield original.job_id
     for job in original.jobs:
         yield from _with_full_headers(job)
 
 
-def _check_rights(queue: Queue, scope: Scope) -> None:
-    """Raise PermissionDenied if `restore` would leave a copy parked. No job has the nil id, so nothing changes."""
-    with suppress(JobNotFound):
-        queue.reschedule(scope, UUID(int=0), delay_secs=0)
-    with queue.transaction() as tx:
-        tx.delete(STEPS_FAMILY, Rows(queue, scope, UUID(int=0)).open_step)
-
-
 def restore(queue: Queue, copy: JobRecord, original: Carried) -> list[UUID]:
-    """Give a parked copy its rows and jobs, and let it run. Does nothing to any other job.
+    """Give a parked copy its rows and jobs, and let it run or finish it. Does nothing to any other job.
 
     Returns the ids of the jobs that it has created from those in the line.
     """
-    is_parked = (copy.not_before or 0) >= _before_expiry(copy, copy.created_at + _PARKED_US // 2)
-    if copy.state is not JobState.PENDING or copy.lease_generation or not is_parked:
+    if not import_outcomes.is_parked(copy):
         return []
     created = []
     new_ids = {original.job_id: copy.job_id}
+    completed = {job.job_id for job in original.jobs if job.outcome and job.outcome.dead_reason is None}
     for job in original.jobs:
-        depends_on = [new_ids.get(each, each) for each in job.waits_for]
+        depends_on = [new_ids.get(each, each) for each in job.depends_on if each in job.waits_for or each in completed]
         if copy.job_id in depends_on and len(depends_on) < MAX_DEPENDENCIES:
             depends_on.append(queue.enqueue(copy.scope, **barrier(copy)._asdict()).job_id)
         if job.spec.expires_at is not None and job.spec.expires_at <= queue.now_us():
-            job = job._replace(spec=job.spec._replace(expires_at=None), error=job.error or "expired")
-        spec = moved_to(job.first_spec(queue.now_us()), copy.job_id)._replace(depends_on=depends_on or None)
+            job = job._replace(spec=job.spec._replace(expires_at=None), outcome=Outcome(dead_reason="expired"))
+        spec = job.first_spec(queue.now_us())._replace(depends_on=depends_on or None)
+        if workflow_id_of(spec) == original.job_id:
+            spec = moved_to(spec, copy.job_id)
         record = queue.enqueue(copy.scope, **spec._asdict())
         new_ids[job.job_id] = record.job_id
         if record.is_new:
@@ -214,10 +230,10 @@ def restore(queue: Queue, copy: JobRecord, original: Carried) -> list[UUID]:
             for suffix, row in batch:
                 key = keys.prefix + suffix
                 tx.put(STEPS_FAMILY, key, _with_ids(keys, key, row, new_ids))
-    if original.error is None:
+    if original.outcome is None:
         queue.reschedule(copy.scope, copy.job_id, not_before=original.spec.not_before or queue.now_us())
     else:
-        queue.cancel(copy.scope, copy.job_id, reason=original.error)
+        import_outcomes.record(queue, copy.scope, [(copy.job_id, original.outcome)])
     return created
 
 

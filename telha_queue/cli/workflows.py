@@ -1,4 +1,4 @@
-"""`telha jobs signal`, and the parts of `telha jobs show` that describe a workflow or its child.
+"""`telha jobs signal` and `counts`, and the parts of `telha jobs show` that describe a workflow or its child.
 
 `telha_queue.workflows` loads the worker runtime, so it is imported only for the jobs that need it.
 """
@@ -13,11 +13,12 @@ from uuid import UUID
 import click
 
 from telha_queue.cli import arguments, exits, tables
+from telha_queue.cli.by_id import find_job_or_task
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.hints import command_hint
 from telha_queue.cli.options import ExplicitScope, queue_options
 from telha_queue.errors import PermissionDenied
-from telha_queue.render import agents, describe, scopes, workflows
+from telha_queue.render import agents, describe, parse, scopes, workflows
 from telha_queue.render.text import clipped, duration, plural, size, timestamp
 
 if TYPE_CHECKING:
@@ -213,3 +214,28 @@ def signal(
         job = send_signal(queue, scope, job_id, name, value, idempotency_key=idempotency_key)
         fields = {**describe.as_json(job, scopes.ScopeNames.of(queue)[job.scope]), "is_new": job.is_new}
     click.echo(json.dumps(fields) if as_json else str(job.job_id))
+
+
+@click.command()
+@queue_options
+@click.argument("id_text", metavar="ID")
+@click.option("--step", metavar="STEP", help="Only the gather with this number or name.")
+def counts(path: str | None, as_json: bool, id_text: str, step: str | None) -> None:
+    """Count a workflow's children by state.
+
+    While a gather of more than 1,000 children is open, this shows the last count of a worker, and its time.
+    """
+    from telha_queue.workflows import count_children
+
+    with open_queue(path) as queue:
+        job = find_job_or_task(queue, id_text)
+        found = count_children(queue, job, None if step is None else parse.step_of(step))
+    if not found.total:  # no error, because the workflow may yet reach the step
+        where = "" if step is None else f" in step {step!r}"
+        hint = command_hint("jobs", "show", job.job_id)
+        click.echo(f"the job has no children{where}; to see the steps that it has reached: {hint}", err=True)
+    if as_json:
+        click.echo(json.dumps(found.as_json()))
+    else:
+        states = ", ".join(f"{count:,} {state}" for state, count in found.by_state.items())
+        click.echo(f"{states}; {found.total:,} in total at {timestamp(found.counted_at)}")

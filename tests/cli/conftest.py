@@ -27,12 +27,13 @@ COMMAND = [sys.executable, "-m", "telha_queue.cli"]
 
 @pytest.fixture
 def path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
-    """The queue directory, not yet created. TELHA_QUEUE_PATH points to it and is the only TELHA_* variable set."""
+    """The queue directory, not yet created. TELHA_QUEUE_PATH points to it, and no other setting is inherited."""
     for variable in list(os.environ):
         if variable.startswith("TELHA_") or variable in ("NO_COLOR", "FORCE_COLOR"):
             monkeypatch.delenv(variable)
     directory = tmp_path / "queue"
     monkeypatch.setenv("TELHA_QUEUE_PATH", str(directory))
+    monkeypatch.setenv("TELHA_ANONYMOUS", "1")
     yield directory
     end_owners(tmp_path)
 

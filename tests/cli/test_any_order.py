@@ -66,7 +66,6 @@ def run_job(queue: Queue) -> None:
     assert (job.state, job.attempts) == (JobState.COMPLETED, 0)
 
 
-@pytest.mark.matrix
 def test_no_call_fails_while_server_starts_and_stops(telha: Telha, telha_process: Start, path: Path) -> None:
     worker = once_logged(telha_process("worker", "--create", "mail_tasks"), "works on")
     done = threading.Event()
@@ -99,7 +98,6 @@ def test_no_call_fails_while_server_starts_and_stops(telha: Telha, telha_process
     assert owner_pids(path) == []
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("first", ["worker", "serve"])
 def test_server_settings_override_worker_variables(telha: Telha, telha_process: Start, path: Path, first: str) -> None:
     def start(command: str) -> Popen[str]:
@@ -119,7 +117,6 @@ def test_server_settings_override_worker_variables(telha: Telha, telha_process: 
     assert owner_pids(path) == []
 
 
-@pytest.mark.matrix
 def test_watcher_neither_reaps_nor_imposes_settings(
     telha: Telha, telha_process: Start, open_queue: Callable[[], Queue], path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -138,7 +135,6 @@ def test_watcher_neither_reaps_nor_imposes_settings(
     assert watcher.wait(TIMEOUT_SECS) == 0
 
 
-@pytest.mark.matrix
 def test_short_commands_run_concurrently_without_an_owner(telha: Telha, telha_process: Start, path: Path) -> None:
     processes = [telha_process("jobs", "enqueue", "mail", "--scope", "acme", "--create") for _ in range(3)]
     assert [process.communicate(timeout=TIMEOUT_SECS)[1] for process in processes] == [""] * 3
@@ -165,7 +161,6 @@ def test_commands_work_beside_shared_program(telha: Telha, path: Path, monkeypat
 
 
 @pytest.mark.parametrize(("is_completed", "code"), [(True, 0), (False, exits.UNFINISHED)])
-@pytest.mark.matrix
 def test_unlimited_wait_lasts_while_queue_is_in_use(
     telha: Telha, path: Path, monkeypatch: pytest.MonkeyPatch, is_completed: bool, code: int
 ) -> None:
@@ -202,7 +197,6 @@ def test_token_restricts_commands_given_the_directory(
         assert sum(queue.counts().values()) == 0
 
 
-@pytest.mark.matrix
 def test_second_server_names_first_without_default_socket(telha_process: Start, path: Path) -> None:
     with Queue.open(path, FAST_CONFIG) as queue, Server(queue, path, ServerSettings(grpc="unix:other.sock", http=None)):
         second = telha_process("serve", "--http", "none")
@@ -230,6 +224,7 @@ def test_worker_outwaits_connection_timeouts(telha: Telha, path: Path, monkeypat
     assert "telha: concurrency must be" in result.stderr
 
 
+@pytest.mark.quick
 def test_worker_does_not_wait_for_http_address(telha: Telha, path: Path) -> None:
     pytest.importorskip("grpc")
     with Queue.open(path, FAST_CONFIG) as queue, Server(queue, path, ServerSettings(grpc=None, http="unix:http.sock")):

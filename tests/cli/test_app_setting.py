@@ -44,6 +44,42 @@ def test_project_gives_queue_and_scope(run, path: Path, monkeypatch) -> None:
     assert run("jobs cancel --all --all-scopes").stdout == "2 cancelled\n"
 
 
+@pytest.mark.quick
+def test_enqueueing_and_bulk_actions_name_the_apps_scope(run) -> None:
+    enqueued = run("jobs enqueue x --create")
+    assert enqueued.stderr == "noise\nusing scope acme; pass --scope to choose another\n"
+    assert "using scope acme" in run("jobs enqueue x --jsonl -", stdin=b"{}").stderr
+    assert run(f"jobs cancel {enqueued.stdout}").stderr == run("jobs retry --all --scope acme").stderr == ""
+    assert run("jobs cancel --all").stderr == "using scope acme; pass --scope or --all-scopes to choose others\n"
+    assert run("jobs retry --all --all-scopes").stderr == ""
+
+
+def test_pause_resume_and_export_cover_all_scopes(run) -> None:
+    run("jobs enqueue x --create")
+    run("jobs enqueue x --scope globex")
+    assert run("pause --kind x").stdout == "paused: kind x in every scope\n"
+    assert run("jobs list --ready --all-scopes").stdout == ""
+    assert run("resume --kind x --all-scopes").stdout == "resumed: kind x in every scope\n"
+    assert {json.loads(line)["scope"] for line in run("jobs export").stdout.splitlines()} == {"acme", "globex"}
+
+
+def test_commands_store_the_tasks_options(run) -> None:
+    def options(job: dict) -> tuple:
+        return job["priority"], job["max_attempts"], job["cost"]
+
+    def scheduled(words: str) -> tuple:
+        return options(json.loads(run(f"schedules {words} --json").stdout)["definition"]["job"])
+
+    task = "\napp.task('charge', priority=5, max_attempts=1, cost=40)(lambda: 0)"
+    Path("outlet.py").write_text(MODULE.format("'queue'") + task)
+    assert options(json.loads(run("jobs enqueue charge --create --json").stdout)) == (5, 1, 40)
+    assert options(json.loads(run("jobs enqueue charge --priority 128 --cost 1 --json").stdout)) == (128, 1, 1)
+    assert scheduled("add nightly charge --cron @daily --cost 7") == (5, 1, 7)
+    assert scheduled("edit nightly --kind x") == (128, None, 7)
+    assert scheduled("edit nightly --kind charge --priority 9") == (9, 1, 7)
+
+
+@pytest.mark.quick
 def test_precedence(run, monkeypatch) -> None:
     monkeypatch.setenv("TELHA_QUEUE_PATH", "elsewhere")
     assert "from TELHA_QUEUE_PATH" in run("stats").stderr
@@ -63,6 +99,7 @@ def test_schedule_of_an_unknown_kind_is_stored_with_a_warning(run) -> None:
     assert "no task" not in run("schedules add other xx --cron @daily --path queue").stderr
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("words", ["jobs enqueue x --create", "jobs enqueue x --create --path host=db", "worker"])
 def test_command_creates_no_directory_for_a_connection_string(run, tmp_path: Path, words: str) -> None:
     (tmp_path / "outlet.py").write_text(MODULE.format("'host=db'"))
@@ -78,17 +115,15 @@ def test_options_of_list_work_without_it(run) -> None:
     assert "Commands:" in run("schedules -h").stdout
 
 
-@pytest.mark.matrix
 def test_apps_token_is_used(run, path: Path) -> None:
     with Queue.open(path) as queue, Server(queue, path, ServerSettings(http=None)):
         token = Tokens(path).create("producer", [ACME], [Permission.READ, Permission.ENQUEUE])
         Path("outlet.py").write_text(MODULE.format(f"'unix:queue/telha.sock', token={token!r}"))
         assert run("jobs enqueue x --app outlet --jsonl -", stdin=b"{}").exit_code == 0
-        assert run("pause").exit_code == 1
+        assert run("pause --scope acme").exit_code == 1
         assert "needs the queue directory" in run("info").stderr
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("engine", ["directory", "postgres"])
 def test_worker_names_its_queue(run, telha_process, engine: str, request) -> None:
     if engine == "postgres":

@@ -77,6 +77,7 @@ def test_archive_and_purge_by_filter(telha: Telha, dead: str) -> None:
     assert telha("jobs", "purge", "--all", "--archived", "--yes").stdout == "1 purged\n"
 
 
+@pytest.mark.quick
 def test_archive_records_actor(telha: Telha, dead: str) -> None:
     telha("jobs", "archive", dead, "--actor", "alice")
     assert "by alice" in telha("jobs", "show", dead).stdout

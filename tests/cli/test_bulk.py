@@ -80,15 +80,16 @@ def test_dry_run_previews_without_changes(telha: Telha, open_queue: Callable[...
 
 
 def test_limit_prints_continuation_command(telha: Telha, open_queue: Callable[..., Queue]) -> None:
-    result = telha("jobs", "retry", "--state", "dead", "--kind", "in", "--limit", "3")
+    result = telha("jobs", "retry", "--state", "dead", "--kind", "ingest:", "--kind", "index", "--limit", "3")
     assert result.stdout == "3 retried\n"
     more = result.stderr.removeprefix("more: telha ")
-    assert more.startswith("jobs retry --state dead --kind in --limit 3 --after ")
+    assert more.startswith("jobs retry --state dead --kind ingest: --kind index --limit 3 --after ")
     result = telha(*shlex.split(more))
     assert (result.stdout, result.stderr) == ("1 retried\n", "")
     assert counts(open_queue) == {JobState.PENDING: 6}
 
 
+@pytest.mark.quick
 def test_bulk_cancel_records_reason(telha: Telha, open_queue: Callable[..., Queue]) -> None:
     args = ("--all", "--reason", "the customer has left", "--actor", "bob")
     assert telha("jobs", "cancel", *args).stdout == "2 cancelled\n"

@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+import pytest
+
 from telha_queue import Scope, Unique
+
+pytestmark = pytest.mark.quick
 
 ACME = Scope.named("acme")
 

@@ -29,6 +29,7 @@ def test_task_is_shown_and_found_by_its_id(open_queue, telha, clock):
     assert f"celery -A APP result {TASK_ID}" in telha("jobs", "result", TASK_ID).stderr
 
 
+@pytest.mark.quick
 def test_task_is_changed_by_its_id(open_queue, telha):
     with open_queue() as queue:
         job = enqueue_task(queue)
@@ -50,7 +51,6 @@ def test_internal_scope_is_counted_only_if_selected(open_queue, telha):
     assert len(telha("jobs", "export").stdout.splitlines()) == 5
 
 
-@pytest.mark.matrix
 def test_token_for_one_scope_finds_its_task_without_a_logged_denial(open_queue, path, telha, monkeypatch, caplog):
     with open_queue() as queue:
         enqueue_task(queue)

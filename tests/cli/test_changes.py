@@ -5,10 +5,13 @@ from __future__ import annotations
 import json
 from collections.abc import Callable
 
+import pytest
 from click.testing import Result
 
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+
+pytestmark = pytest.mark.quick
 
 Telha = Callable[..., Result]
 ACME = Scope.named("acme")

@@ -59,9 +59,10 @@ def test_retention_of_completed_jobs_beside_copy_export_and_import(telha, path, 
         queue.enqueue(Scope.SYSTEM, "unrelated")
         queue.complete_many(queue.lease_many(Scope.SYSTEM, 2, worker_id="w"))
         assert wait_until(lambda: queue.reap_expired().purged) == 1  # the dependent still needs the first
-        queue.purge(Scope.SYSTEM, [first.job_id])
         export = telha("jobs", "export", "--server", postgres_url)
         assert telha("jobs", "enqueue", "--jsonl", "-", stdin=export.stdout.encode()).exit_code == 0
+        queue.purge(Scope.SYSTEM, [first.job_id])
+        assert "depend on 1 other job, unfinished or purged" in telha("jobs", "export", "--server", postgres_url).stderr
     with Queue.open(path, shared=True) as queue:
         assert queue.lease_next(Scope.SYSTEM, worker_id="w").kind == second.kind
 
@@ -99,6 +100,7 @@ def test_on_postgres_it_shows_the_requests_of_others_and_makes_none(telha, postg
     assert (sources(shown)["purge_after_secs"], "ask for 10, 2" in shown.stdout) == ((10, "peer"), True)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("flags", "ttl_secs"), [([], 7), (["--lease-ttl-secs"], 60)])
 def test_a_workers_variable_yields_to_a_stored_ttl_but_its_flag_does_not(path, monkeypatch, flags, ttl_secs):
     def ttl_of_next_lease():

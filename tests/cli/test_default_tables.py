@@ -52,6 +52,7 @@ def test_a_cancelled_job_is_labelled_but_still_matches_as_dead(telha, open_queue
     assert json.loads(telha("jobs", "list", "--kind", "mail", "--json").stdout)["state"] == "dead"
 
 
+@pytest.mark.quick
 def test_completed_guards_are_omitted_like_control_jobs(telha, open_queue, clock):
     with open_queue() as queue:
         ids = bury_jobs(queue, clock, [2], "telha.guard")

@@ -10,6 +10,8 @@ from telha_queue.render import describe
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock, memory_queue
 
+pytestmark = pytest.mark.quick
+
 SECOND = 1_000_000
 
 

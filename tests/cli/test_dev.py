@@ -10,7 +10,7 @@ from urllib.request import urlopen
 import pytest
 import watchfiles
 
-from telha_queue import Queue
+from telha_queue import Queue, Unique
 from telha_queue.cli.dev_files import file_changes
 from telha_queue.cli.dev_worker import print_outcome, retry_failed
 from telha_queue.search import JobFilter
@@ -40,7 +40,6 @@ def read_until(process, text: str) -> str:
     return output
 
 
-@pytest.mark.matrix
 def test_job_survives_edits_until_it_succeeds(telha_process, tmp_path: Path) -> None:
     module = tmp_path / "tasks.py"
     module.write_text(MODULE.format("{}['bug']"))
@@ -65,7 +64,6 @@ def test_job_survives_edits_until_it_succeeds(telha_process, tmp_path: Path) -> 
     assert process.wait(TIMEOUT_SECS) == 0
 
 
-@pytest.mark.matrix
 def test_works_without_the_server_extra_and_leaves_no_worker(telha_process, tmp_path: Path) -> None:
     (tmp_path / "tasks.py").write_text(MODULE.format(1))
     (tmp_path / "fastapi.py").write_text("raise ImportError('no fastapi')")
@@ -77,6 +75,7 @@ def test_works_without_the_server_extra_and_leaves_no_worker(telha_process, tmp_
     process.communicate(timeout=TIMEOUT_SECS)  # the worker has the same pipes
 
 
+@pytest.mark.quick
 def test_reload_retries_only_its_own_failures() -> None:
     with memory_queue() as queue:
 
@@ -89,10 +88,16 @@ def test_reload_retries_only_its_own_failures() -> None:
         queue.fail(lease("foreign", "other"), "bug")
         queue.release(lease("sleeping"), delay_secs=60)
         queue.cancel(ACME, queue.fail(lease("cancelled"), "bug").job_id)
+        newest = Unique("doc 7", on_conflict="replace")
+        queue.enqueue(ACME, "replaced", unique=newest)
+        queue.fail(queue.lease_next(ACME, "replaced", worker_id="dev-1"), "bug", retryable=False)
+        queue.enqueue(ACME, "replaced", unique=newest)
+        queue.complete(queue.lease_next(ACME, "replaced", worker_id="dev-1"))
         assert retry_failed(queue, JobFilter(worker="dev-")) == 2
         assert {job.kind for job in queue.list(ready=True)} == {"backoff", "dead"}
 
 
+@pytest.mark.quick
 def test_timeout_shows_where_the_handler_was(capsys) -> None:
     with memory_queue() as queue:
         queue.enqueue(ACME, "slow")
@@ -110,6 +115,7 @@ def test_status_is_a_whole_line_and_is_not_repeated(capsys, monkeypatch) -> None
     assert capsys.readouterr().err == "0/16 running, 0 completed\n"
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("error", [PermissionError, RuntimeError])
 def test_files_are_polled_if_they_cannot_be_watched(tmp_path, monkeypatch, error):
     monkeypatch.setattr(watchfiles, "watch", Mock(side_effect=error))

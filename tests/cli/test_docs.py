@@ -15,6 +15,8 @@ from telha_queue.scope import Scope
 from telha_queue.testing import memory_queue
 from tests.checks.reference_tables import commands
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture(scope="module")
 def page() -> str:

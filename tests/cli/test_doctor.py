@@ -17,6 +17,7 @@ from telha_queue.doctor.checks import CHECKS, diagnose
 from telha_queue.doctor.hosts import host_of
 from telha_queue.errors import InvalidPath, StorageError
 from telha_queue.render.disk import DiskUsage
+from telha_queue.schedules.periodic import PeriodicScheduler
 from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
@@ -24,7 +25,6 @@ from telha_queue.shared import service
 from telha_queue.shared.launch import describe
 from telha_queue.testing import memory_queue
 from telha_queue.worker import periodic, task
-from telha_queue.worker.periodic import PeriodicScheduler
 from tests.cli.conftest import ACME
 
 DAY = 86_400
@@ -103,7 +103,7 @@ def test_remedy_for_retention_leaves_a_healthy_queue(telha, serve, is_remote):
         assert "cannot be estimated: fewer than 1,000 jobs" in checks["retention"]["message"]
         text = telha("doctor", *options).stdout
         assert f"    $ {shlex.join(['telha', 'config', 'set', 'purge_after_secs=46d', *options])}\n" in text
-        assert text.endswith("\n1 warning, 1 not checked, 9 passed\n")
+        assert text.endswith("\n1 warning, 1 not checked, 10 passed\n")
         assert queue.config.purge_after_secs == 0
         run_remedy(telha, checks["retention"])
         assert with_status(report(telha, *options), "passed") == {*CHECKS} - {"migration", "backup"}
@@ -133,6 +133,7 @@ def test_burst_does_not_shorten_the_suggested_retention(open_queue, clock, set_d
     assert result.command == "telha config set purge_after_secs=21d"
 
 
+@pytest.mark.quick
 def test_low_disk_space(open_queue, set_disk):
     with open_queue() as queue:
         for free_gb, total_gb, status in [
@@ -143,6 +144,7 @@ def test_low_disk_space(open_queue, set_disk):
             assert check(queue, "disk_space").status == status, (free_gb, total_gb)
 
 
+@pytest.mark.quick
 def test_network_file_system(tmp_path, mount):
     with Queue.open(tmp_path / "my queue") as queue:
         mount(tmp_path / "my", "nfs4")
@@ -157,6 +159,7 @@ def test_network_file_system(tmp_path, mount):
         assert check(queue, "file_system").status == "not_checked"
 
 
+@pytest.mark.quick
 def test_rocksdb_build(open_queue, monkeypatch):
     with open_queue() as queue:
         for mode, asserts in [("system", True), ("system", False), ("bundled", True), ("bundled", False)]:
@@ -242,7 +245,6 @@ def test_adjusted_setting():
         assert check(queue, "settings").status == "passed"
 
 
-@pytest.mark.matrix
 def test_owner_setting_that_differs_from_the_stored_one(telha, serve):
     with serve(max_attempts=9) as (queue, _):
         queue.configure(max_attempts=9, max_crashes=2)
@@ -255,7 +257,6 @@ def test_owner_setting_that_differs_from_the_stored_one(telha, serve):
         assert report(telha)["settings"]["status"] == "passed"
 
 
-@pytest.mark.matrix
 def test_open_server(telha, serve, monkeypatch):
     with serve("127.0.0.1:0") as (_, address):
         local, remote = report(telha)["open_server"], report(telha, "--server", address)["open_server"]
@@ -276,7 +277,6 @@ def fail_a_write(queue):
         resource.setrlimit(resource.RLIMIT_FSIZE, limits)
 
 
-@pytest.mark.matrix
 def test_storage_failure_and_what_tokens_see(telha, serve, path, clock, monkeypatch):
     with serve("127.0.0.1:0") as (queue, address):
         queue.enqueue(ACME, "own")
@@ -295,7 +295,7 @@ def test_storage_failure_and_what_tokens_see(telha, serve, path, clock, monkeypa
 
         checks = report_for("tenant", [ACME], Permission.READ)
         assert with_status(checks, "warning") == {"storage", "retention", "workers"}
-        assert with_status(checks, "passed") == {"schedules"}
+        assert with_status(checks, "passed") == {"dead_jobs", "schedules"}
         assert not [word for word in (str(path), "secret", "rival", "GB") if word in json.dumps(checks)]
 
         assert with_status(report_for("producer", None, Permission.ENQUEUE, exit_code=1), "not_checked") == {*CHECKS}
@@ -303,7 +303,6 @@ def test_storage_failure_and_what_tokens_see(telha, serve, path, clock, monkeypa
         assert report_for("reader", None, Permission.READ)["storage"]["status"] == "passed"
 
 
-@pytest.mark.matrix
 def test_idle_directory_and_background_owner(telha, path, monkeypatch):
     Queue.open(path).close()
     monkeypatch.setenv("TELHA_JOBS_PURGE_AFTER_SECS", "1d")
@@ -320,21 +319,6 @@ def test_idle_directory_and_background_owner(telha, path, monkeypatch):
     assert "of the command" not in checks["rocksdb"]["message"]
 
 
-@pytest.mark.matrix
-def test_older_server_and_owner_leave_checks_unrun(telha, serve, monkeypatch):
-    routes = service.Service._routes
-    monkeypatch.setattr(
-        service.Service, "_routes", lambda self: {k: v for k, v in routes(self).items() if k != "describe"}
-    )
-    monkeypatch.setattr("telha_queue.server.grpc.dispatcher.FEATURES", ("limits", "search", "workers"))
-    with serve("127.0.0.1:0") as (_, address):
-        assert with_status(report(telha), "not_checked") == {"backup", "open_server", "rocksdb", "settings"}
-        checks = report(telha, "--server", address)
-    assert with_status(checks, "passed") == {"storage", "workers", "schedules"}
-    assert "TELHA_JOBS_PURGE_AFTER_SECS=2592000" in checks["retention"]["remedy"]
-
-
-@pytest.mark.matrix
 def test_queue_that_cannot_be_read(telha, path, open_queue, set_disk, mount):
     assert with_status(report(telha, exit_code=4), "not_checked") == {*CHECKS}
     assert not path.exists()

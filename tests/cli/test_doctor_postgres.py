@@ -14,8 +14,6 @@ from tests.compat.stored_postgres import dump
 from tests.postgres.schemas import create_schema
 from tests.postgres.servers import url_of
 
-pytestmark = pytest.mark.matrix
-
 
 @pytest.fixture
 def url(path, postgres, postgres_schema, monkeypatch):
@@ -97,5 +95,5 @@ def test_server_counts_the_retention_of_other_processes(telha, url):
         assert report(telha, *options)["open_server"]["command"].endswith(" --server POSTGRESQL_URL")
         connect(url, config=QueueConfig(purge_after_secs=3600)).close()
         checks = report(telha, *options)
-    passed = {"storage", "migration", "reaper", "workers", "schedules", "retention", "settings"}
+    passed = {"storage", "migration", "reaper", "workers", "dead_jobs", "schedules", "retention", "settings"}
     assert with_status(checks, "passed") == passed

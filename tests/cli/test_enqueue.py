@@ -8,6 +8,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from uuid import UUID
 
+import pytest
 from click.testing import Result
 
 from telha_queue.queue import Queue
@@ -49,6 +50,7 @@ def test_repeated_idempotency_key_returns_existing_job(telha: Telha) -> None:
     assert (first.stderr, second.stderr) == ("created\n", "exists\n")
 
 
+@pytest.mark.quick
 def test_default_scope_is_system_with_notice(telha: Telha) -> None:
     result = telha("jobs", "enqueue", "x", "--create", "--json")
     assert json.loads(result.stdout)["scope"] == "system"

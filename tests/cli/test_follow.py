@@ -95,12 +95,12 @@ def test_wait_exit_code_reflects_job_state(open_queue: OpenQueue, telha: Telha, 
     assert telha("jobs", "wait", uuid4()).exit_code == 1
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("secs", ["-1", "nan"])
 def test_wait_rejects_invalid_timeout(telha: Telha, leased: JobRecord, secs: str) -> None:
     assert telha("jobs", "wait", leased.job_id, "--timeout-secs", secs).exit_code == 2
 
 
-@pytest.mark.matrix
 def test_wait_blocks_on_directory_lock_until_timeout(
     open_queue: OpenQueue, telha_process: Callable[..., Popen[str]], leased: JobRecord
 ) -> None:

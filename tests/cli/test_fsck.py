@@ -38,6 +38,7 @@ def test_consistent_queue_is_clean(telha: Telha, open_queue: OpenQueue, path: Pa
     assert document == {"clean": True, "jobs": 1, "partial": False, "found": {}, "repaired": {}, "findings": []}
 
 
+@pytest.mark.quick
 def test_findings_exit_1_until_repaired(telha: Telha, bad_row: str) -> None:
     for _ in range(2):
         result = telha("fsck")
@@ -57,6 +58,7 @@ def test_findings_exit_1_until_repaired(telha: Telha, bad_row: str) -> None:
     assert telha("fsck").exit_code == 0
 
 
+@pytest.mark.quick
 def test_fsck_json_lists_findings(telha: Telha, bad_row: str) -> None:
     result = telha("fsck", "--repair", "--json")
     assert result.exit_code == 0
@@ -74,6 +76,7 @@ def test_fsck_json_lists_findings(telha: Telha, bad_row: str) -> None:
     ]
 
 
+@pytest.mark.quick
 def test_fsck_requires_existing_queue(telha: Telha, tmp_path: Path) -> None:
     assert telha("fsck", tmp_path / "none").exit_code == 4
     assert not (tmp_path / "none").exists()

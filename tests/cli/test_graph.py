@@ -37,6 +37,7 @@ def tree_lines(result):
     return [line[column:] for line in lines]
 
 
+@pytest.mark.quick
 def test_graph_draws_dependencies_and_dependents(telha, graph):
     assert tree_lines(telha("jobs", "graph", graph[6].job_id)) == [
         "┌─ page",

@@ -51,7 +51,6 @@ def kill_group(process: subprocess.Popen[str]) -> None:
 
 
 @pytest.mark.parametrize("order", ["gunicorn-worker", "worker-gunicorn"])
-@pytest.mark.matrix
 def test_preloaded_workers_share_queue_with_worker(
     telha_process: Callable[..., subprocess.Popen[str]], path: Path, tmp_path: Path, order: str
 ) -> None:

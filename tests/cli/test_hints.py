@@ -63,6 +63,7 @@ def test_next_page_hint_keeps_actor_and_reason(telha: Telha, queue_args: list[st
     assert listing.count("by bob: a b") == 5
 
 
+@pytest.mark.quick
 def test_graph_and_changes_hints_run(telha: Telha, queue_args: list[str]) -> None:
     [line] = telha("jobs", "list", "--kind", "report", *queue_args).stdout.splitlines()[1:]
     assert "report" in run_hint(telha, telha("jobs", "show", line.split()[0], *queue_args)).stdout

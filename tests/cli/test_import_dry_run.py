@@ -73,7 +73,7 @@ def test_dry_run_predicts_the_real_run(load, any_queue):
         (True, exported(2)),
         (False, exported(3, 99)),
         (False, exported(4, 3)),
-        (True, exported(5, 99, is_waiting=False)),
+        (False, exported(5, 99, is_waiting=False)),
         (True, exported(6, held.job_id.int)),
         (False, exported(7, 8)),
         (False, exported(8, 7)),
@@ -146,13 +146,13 @@ def test_dry_run_predicts_debouncing(load, any_queue):
         assert rejected_lines(load([line for _, line in cases], "--scope", "acme", *options)) == expected
 
 
+@pytest.mark.quick
 def test_queue_that_would_be_created_has_no_dependencies(load, path):
     lines = [exported(1, 99), exported(2, 99, is_waiting=False), exported(3, 2), keyed("k"), unique("k", "raise")]
-    assert rejected_lines(load(lines, "--dry-run", "--create")) == [1]
+    assert rejected_lines(load(lines, "--dry-run", "--create")) == [1, 2, 3]
     assert not path.exists()
 
 
-@pytest.mark.matrix
 def test_token_that_cannot_read_gets_no_false_rejections(load, queue, path, monkeypatch):
     job = queue.enqueue(ACME, "x")
     monkeypatch.setenv("TELHA_TOKEN", Tokens(path).create("producer", None, [Permission.ENQUEUE]))
@@ -160,6 +160,7 @@ def test_token_that_cannot_read_gets_no_false_rejections(load, queue, path, monk
     assert load(lines, "--scope", "acme", "--dry-run").stdout.startswith("1 valid, 0 rejected")
 
 
+@pytest.mark.quick
 def test_interrupted_dry_run_saves_no_id_map(load, queue, monkeypatch):
     batches = LineReader.batches
 

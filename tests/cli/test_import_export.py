@@ -90,11 +90,11 @@ def test_export_can_be_imported_as_it_is(telha, any_queue):
     queue.enqueue(Scope.SYSTEM, "empty")
 
     def contents():
-        names = "kind payload priority group headers max_attempts idempotency_key unique_key unique_until not_before"
+        names = "kind payload priority group headers max_attempts unique_key unique_until not_before"
         names = [*names.split(), "expires_at", "state"]
         return [[str(job.scope), *(getattr(job, name) for name in names)] for job in queue.list()]
 
-    before = contents()
+    before, keys = contents(), [job.idempotency_key or f"import of {job.job_id}" for job in queue.list()]
     export = telha("jobs", "export")
     assert export.stderr == "5 jobs exported (5 pending), with 10.3 kB of payload\n"
     telha("jobs", "cancel", "--all")
@@ -102,6 +102,7 @@ def test_export_can_be_imported_as_it_is(telha, any_queue):
     result = telha("jobs", "enqueue", "--jsonl", "-", stdin=export.stdout_bytes)
     assert (result.exit_code, result.stdout, result.stderr) == (0, "5 created, 0 already existed, 0 rejected\n", "")
     assert contents() == before
+    assert [job.idempotency_key for job in queue.list()] == keys
     assert exported(telha("jobs", "export", "--idempotency-key", "k")) == ["json"]
     assert exported(telha("jobs", "export", "--newest", "--scope", "acme")) == ["json", "text"]
 
@@ -213,7 +214,6 @@ def test_invalid_options_create_nothing(telha, path, args, message):
 
 
 @pytest.mark.parametrize("config", [FAST_CONFIG._replace(max_payload_bytes=MAX_BATCH_BYTES + 1)])
-@pytest.mark.matrix
 def test_payloads_may_exceed_the_size_of_a_batch(load, queue):
     large = {"kind": "large", "payload": "x" * (MAX_BATCH_BYTES + 1)}
     assert load([*numbered(1), large, *numbered(2)]).stdout == "4 created, 0 already existed, 0 rejected\n"
@@ -273,6 +273,7 @@ def test_interrupted_import_resumes_at_the_reported_line(telha, load, queue, mon
     assert exported(telha("jobs", "export"), "payload") == [line["payload"] for line in lines]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("write", "error"), [(1, ServerUnreachable("no reply", outcome="unknown")), (2, StorageFull("full"))]
 )
@@ -283,7 +284,6 @@ def test_import_names_the_lines_with_an_unknown_outcome(load, queue, monkeypatch
     assert "some of lines 4 to 5 may have been enqueued" in result.stderr
 
 
-@pytest.mark.matrix
 def test_lines_from_an_open_pipe_are_enqueued_at_once(telha_process, queue):
     process = telha_process("jobs", "enqueue", "--jsonl", "-", stdin=subprocess.PIPE)
     process.stdin.write('{"kind": "a"}\nbad\n{"kind": ')
@@ -293,7 +293,6 @@ def test_lines_from_an_open_pipe_are_enqueued_at_once(telha_process, queue):
     assert process.communicate('"b"}', TIMEOUT_SECS)[0] == "2 created, 0 already existed, 1 rejected\n"
 
 
-@pytest.mark.matrix
 def test_export_piped_into_its_own_queue_ends(telha_process, open_queue):
     with open_queue() as queue:
         for _ in range(2):
@@ -303,7 +302,7 @@ def test_export_piped_into_its_own_queue_ends(telha_process, open_queue):
     assert process.communicate(timeout=TIMEOUT_SECS) == ("2000 created, 0 already existed, 0 rejected\n", "")
 
 
-def test_import_restarts_jobs_without_their_history(telha, queue):
+def test_imported_jobs_have_no_history(telha, queue):
     first = queue.enqueue(ACME, "dead", unique=Unique("u", 3600))
     queue.fail(queue.lease_next(ACME, worker_id="w"), "boom", retryable=False)
     queue.enqueue(ACME, "blocked", depends_on=[first])
@@ -313,9 +312,10 @@ def test_import_restarts_jobs_without_their_history(telha, queue):
     assert (dead["state"], dead["last_error"], dead["attempts"]) == ("dead", "boom", 1)
     telha("jobs", "enqueue", "--jsonl", "-", stdin=export.stdout_bytes.replace(b'"acme"', b'"globex"'))
     copies = [(job.kind, job.attempts, job.unique_key, job.is_held) for job in queue.list(GLOBEX)]
-    assert copies == [("dead", 0, "u", False), ("blocked", 0, None, True)]
+    assert copies == [("blocked", 0, None, True), ("dead", 0, "u", False)]
 
 
+@pytest.mark.quick
 def test_times_that_have_passed_are_not_exported(queue):
     job = queue.enqueue(ACME, "x", delay_secs=5, expires_secs=10, unique=Unique("u", 10))
     timed = {"not_before", "expires_at", "unique"}
@@ -353,10 +353,10 @@ def test_export_continues_after_an_unreadable_payload(telha, queue, monkeypatch)
     errors = {"purged": JobNotFound(purged.job_id), "damaged": CorruptRecord("the payload is missing")}
     format_line = job_lines.format_line
 
-    def fail_to_load(job, *args):
+    def fail_to_load(job, *args, **options):
         if job.kind in errors:
             raise errors[job.kind]
-        return format_line(job, *args)
+        return format_line(job, *args, **options)
 
     monkeypatch.setattr(job_lines, "format_line", fail_to_load)
     result = telha("jobs", "export")
@@ -372,7 +372,6 @@ def test_export_to_a_full_disk_says_it_is_incomplete(telha, queue):
     assert result.stderr == "telha: the export is incomplete\ntelha: [Errno 28] No space left on device\n"
 
 
-@pytest.mark.matrix
 def test_progress_bar_is_shown_on_a_terminal(telha_process, queue, tmp_path):
     source = tmp_path / "jobs.jsonl"
     source.write_bytes(jsonl([*numbered(3), "bad"]))
@@ -416,7 +415,7 @@ def test_import_restores_dependencies_in_every_state(telha, any_queue):
     join = queue.enqueue(ACME, "join", depends_on=[late, done, running, dead], dependency_policy="proceed", **options)
     queue.enqueue(ACME, "last", priority=0, depends_on=[join], dependency_policy="cancel")
     result = copy_to_globex(telha)
-    assert (result.stdout, result.stderr) == ("6 created, 0 already existed, 0 rejected\n", "")
+    assert (result.stdout, result.stderr) == ("6 created (1 completed, 1 dead), 0 already existed, 0 rejected\n", "")
     assert graph(queue, GLOBEX) == graph(queue, ACME)
     names = ("priority", "dependency_policy", "not_before", "expires_at", "group", "unique_key", "is_held")
     for kind in ("join", "last"):
@@ -445,14 +444,15 @@ def test_absent_dependency_rejects_only_the_jobs_that_wait_for_it(telha, queue):
     queue.enqueue(ACME, "x:indirect", depends_on=[queue.enqueue(ACME, "x:blocked", depends_on=[done, waiting])])
     queue.enqueue(ACME, "x:free")
     result = copy_to_globex(telha, "--kind", "x:")
-    assert (result.exit_code, result.stdout) == (exits.REJECTED, "3 created, 0 already existed, 2 rejected\n")
-    assert f"line 2: the job waits for job {waiting.job_id}, which was not imported" in result.stderr
-    assert list(graph(queue, GLOBEX).items()) == [("x:released", []), ("x:free", []), ("x:cancelled", [])]
+    assert result.exit_code == exits.REJECTED
+    assert result.stdout == "4 created (1 completed, 1 dead), 0 already existed, 2 rejected\n"
+    assert f"line 2: the job depends on job {waiting.job_id}, which was not imported" in result.stderr
+    assert graph(queue, GLOBEX) == {"x:released": ["done"], "x:free": [], "done": [], "x:cancelled": ["done"]}
 
     export = telha("jobs", "export", "--scope", "acme", "--kind", "x:blocked")
-    assert "warning: the export has 1 job waiting for dependencies" in export.stderr
+    assert "warning: the exported jobs depend on 1 other job, unfinished or purged" in export.stderr
     assert telha("jobs", "enqueue", "--jsonl", "-", stdin=export.stdout_bytes).exit_code == 0
-    assert [job.depends_on for job in queue.list(ACME, kinds="x:blocked")] == [(done.job_id, waiting.job_id)] * 2
+    assert [job.waits_for for job in queue.list(ACME, kinds="x:blocked")] == [(waiting.job_id,)] * 2
 
 
 def source_line(number, *depends_on, waits=True, source=(), **fields):
@@ -462,10 +462,14 @@ def source_line(number, *depends_on, waits=True, source=(), **fields):
 
 
 EDITED = {
-    "second release": ([source_line(2, 1, 9, waits=False), source_line(1, waits=False)], {"1": [], "2": ["1"]}, ""),
+    "second release": ([source_line(2, 1, waits=False), source_line(1, waits=False)], {"1": [], "2": ["1"]}, ""),
+    "finished dependency": ([source_line(2, 9, waits=False)], {}, "line 1: the job depends on job"),
+    "unknown state": ([source_line(1, source={"state": "done"})], {}, "source: state must be pending, leased,"),
+    "unknown reason": ([source_line(1, source={"state": "dead", "dead_reason": "x"})], {}, "dead_reason must be one"),
+    "damaged result": ([source_line(1, source={"state": "completed", "result_base64": "é"})], {}, "result is damaged"),
     "newer dependency": ([source_line(1, 2), source_line(2, 3), source_line(3)], {"1": ["2"], "2": ["3"], "3": []}, ""),
     "cycle": ([source_line(1, 2), source_line(2, 1), source_line(3, 3), {"kind": "a"}], {"a": []}, "leads to a cycle"),
-    "rejected": ([source_line(2, 1), source_line(1, priority=999)], {}, "line 1: the job waits for job"),
+    "rejected": ([source_line(2, 1), source_line(1, priority=999)], {}, "line 1: the job depends on job"),
     "expired": (
         [source_line(2, 1), source_line(3, 1, dependency_policy="proceed"), source_line(1, expires_at="2001-01-01")],
         {"3": []},
@@ -508,8 +512,12 @@ def test_unfinished_jobs_that_share_a_unique_key_are_all_kept(telha, queue):
     queue.enqueue(ACME, "running", unique=Unique.one_waiting("u"))
     queue.lease_next(ACME, worker_id="w")
     queue.enqueue(ACME, "waiting", unique=Unique.one_waiting("u"))
-    assert copy_to_globex(telha).stdout == "2 created, 1 already existed, 0 rejected\n"
-    assert [(job.kind, job.unique_key) for job in queue.list(GLOBEX)] == [("waiting", "u"), ("running", None)]
+    assert copy_to_globex(telha).stdout == "3 created (1 completed), 0 already existed, 0 rejected\n"
+    assert [(job.kind, job.unique_key) for job in queue.list(GLOBEX)] == [
+        ("waiting", "u"),
+        ("running", None),
+        ("done", None),
+    ]
     assert copy_to_globex(telha).stdout == "0 created, 3 already existed, 0 rejected\n"
 
 

@@ -15,11 +15,11 @@ from telha_queue.schedules import (
     resume_schedule,
     set_schedule,
 )
+from telha_queue.schedules.record import ScheduleRecord
 from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import run_due
-from telha_queue.worker.scheduling.schedule_record import ScheduleRecord
 from tests.cli.conftest import ACME
 
 OLD, NEW = JobSpec("report", b"old"), JobSpec("report", b"new")
@@ -98,6 +98,7 @@ def test_later_changes_are_applied_once(open_queue, open_target, restore, carry_
         assert summary(queue) == expected | {"removed": before["removed"]}
 
 
+@pytest.mark.quick
 def test_a_tick_is_not_a_change(open_queue, open_target, restore, carry_over, clock):
     with open_queue() as queue:
         for name in ("here", "there", "stopped"):
@@ -119,7 +120,6 @@ def test_a_tick_is_not_a_change(open_queue, open_target, restore, carry_over, cl
         assert summary(queue) == before | {"there": before["here"]}  # the new definition, and the later tick
 
 
-@pytest.mark.matrix
 def test_schedules_without_a_time_of_change(open_queue, open_target, restore, carry_over, clock, monkeypatch):
     monkeypatch.setattr(ScheduleRecord, "after_change", lambda record, now_us: record)  # as in release 0.2.0
     with open_queue() as queue:
@@ -149,7 +149,6 @@ def test_the_newest_of_several_lines_wins(telha, open_queue, open_target, clock,
         assert (len(queue.list()), list_schedules(queue)[0].definition.job.payload) == (1, b"new")
 
 
-@pytest.mark.matrix
 def test_a_full_backlog_admits_a_pause(open_queue, open_target, restore, carry_over):
     with open_queue() as queue:
         set_schedule(queue, ACME, "nightly", OLD, every_secs=60)
@@ -163,7 +162,6 @@ def test_a_full_backlog_admits_a_pause(open_queue, open_target, restore, carry_o
         assert list_schedules(queue)[0].state == "paused"
 
 
-@pytest.mark.matrix
 def test_an_update_requires_the_permissions_of_an_edit(open_queue, open_target, restore, carry_over, target):
     with open_queue() as queue:
         set_schedule(queue, ACME, "nightly", OLD, every_secs=60)

@@ -25,17 +25,9 @@ def test_unprocessed_path_selects_the_same_queue(telha, job, monkeypatch, text):
     assert telha("fsck", "queue").stdout == "2 jobs checked: clean\n"
 
 
-@pytest.mark.parametrize("text", ["$QUEUE", "${QUEUE}", "queue # production"])
-def test_unexpanded_path_is_rejected(telha, job, text):
-    assert telha("jobs", "enqueue", "x", "--create", "--path", text).exit_code == 2
-    assert os.listdir() == ["queue"]
-
-
-def test_existing_queue_with_an_odd_name_stays_in_use(telha, job, path):
-    path.rename("queue\r")
-    result = telha("fsck", "queue\r")
-    assert result.stdout == "1 job checked: clean\n"
-    assert "warning" in result.stderr
+def test_path_argument_is_taken_literally(telha, job, path):
+    path.rename("'queue' ")
+    assert telha("fsck", "'queue' ").stdout == "1 job checked: clean\n"
 
 
 def test_positional_path_overrides_the_environment_and_conflicts_with_flags(telha, job, monkeypatch):
@@ -66,6 +58,7 @@ def test_invalid_refresh_interval(telha, text):
     assert (result.exit_code, "--every-secs" in result.stderr) == (2, True)
 
 
+@pytest.mark.quick
 def test_settings_from_the_environment():
     values = {"BACKOFF_CAP_SECS": "1.1h", "LEASE_TTL_SECS": '"5m"', "GROUP_SYNC_MS": "2s", "DURABILITY": "OS\r"}
     values |= dict.fromkeys(["PORT", "SERVICE_HOST", "WEB_SERVICE_PORT_HTTP", "PORT_8641_TCP_ADDR"], "x")

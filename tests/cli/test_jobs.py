@@ -109,6 +109,7 @@ def expired(open_queue: Callable[..., Queue], clock: ManualClock) -> Callable[[]
     return make
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("settings", "expected", "backoff_secs"),
     [

@@ -7,14 +7,12 @@ from collections.abc import Callable, Iterator
 from contextlib import nullcontext
 from pathlib import Path
 from textwrap import indent
-from typing import NoReturn
 
 import pytest
 from click.testing import Result
 
 from telha_queue import Exact, JobSpec, JobState, Queue, Scope
 from telha_queue.cli import connection, jobs, listing
-from telha_queue.errors import UnsupportedByEngine
 from telha_queue.limits import Limit
 from telha_queue.render import counts
 from telha_queue.testing import ManualClock, memory_queue
@@ -107,6 +105,7 @@ def test_groups_are_shown_filtered_and_limited(telha: Telha, queue: Queue) -> No
     assert [job.group for job in queue.list(state=JobState.PENDING)] == ["bob"]
 
 
+@pytest.mark.quick
 def test_show_and_list_explain_waits(telha: Telha, queue: Queue, clock: ManualClock) -> None:
     def reasons(job_id: object) -> list[str]:
         lines = telha("jobs", "show", job_id).stdout.splitlines()
@@ -135,6 +134,7 @@ def test_show_and_list_explain_waits(telha: Telha, queue: Queue, clock: ManualCl
     assert notes == ["group ann; due in 30 s; paused", "group ann; paused, at limit orders"]
 
 
+@pytest.mark.quick
 def test_ready_total_respects_a_limit_across_scopes(telha: Telha, queue: Queue) -> None:
     queue.set_limit("all", running=2)
     for scope in (ACME, GLOBEX):
@@ -152,14 +152,3 @@ def test_large_backlog_is_scanned_only_on_request(telha: Telha, queue: Queue, mo
     assert "pass --ready" in telha("stats").stderr
     commands = ("stats", "top", "stats --ready")
     assert [json.loads(telha(*args.split(), "--json").stdout)["ready"] for args in commands] == [None, None, 3]
-
-
-def test_monitors_work_with_an_older_server(telha: Telha, queue: Queue, monkeypatch: pytest.MonkeyPatch) -> None:
-    def unsupported(*args: object) -> NoReturn:
-        raise UnsupportedByEngine("upgrade the server")
-
-    monkeypatch.setattr(Queue, "ready_counts_by_kind", unsupported)
-    queue.enqueue(ACME, "mail")
-    for command in ("stats", "top"):
-        assert "?" in telha(command).stdout.split()
-    assert telha("stats", "--ready").stderr == "telha: upgrade the server\n"

@@ -44,7 +44,7 @@ def test_json_lines_have_reusable_scope(telha: Telha, ids: list[str]) -> None:
 
 def test_filters_by_scope_and_kind_prefixes(telha: Telha, ids: list[str]) -> None:
     assert job_ids(telha("jobs", "list", "--json", "--scope", "system")) == ids[:2]
-    assert job_ids(telha("jobs", "list", "--json", "--kind", "ingest:", "--kind", "system:s")) == ids[1:5]
+    assert job_ids(telha("jobs", "list", "--json", "--kind", "ingest:", "--kind", "system:s")) == ids[2:5]
 
 
 def test_filters_by_error(
@@ -69,13 +69,14 @@ def test_error_filter_matches_displayed_text(
         assert telha("jobs", "retry", "--dry-run", "--error", text).stdout.startswith("1 would be retried\n")
 
 
+@pytest.mark.quick
 def test_empty_error_filter_is_rejected(telha: Telha, ids: list[str]) -> None:
     for command in ("list", "retry"):
         assert telha("jobs", command, "--error", "").exit_code == 2
 
 
 def test_next_page_hints_cover_all_jobs(telha: Telha, ids: list[str]) -> None:
-    command = "telha jobs list --json --limit 3 --kind ingest --kind system --kind embed --state pending"
+    command = "telha jobs list --json --limit 3 --kind ingest: --kind system: --kind embed --state pending"
     seen: list[str] = []
     while command:
         result = telha(*shlex.split(command)[1:])
@@ -90,7 +91,6 @@ def test_last_page_has_no_hint(telha: Telha, ids: list[str], limit: int) -> None
     assert (result.exit_code, result.stderr) == (0, "")
 
 
-@pytest.mark.matrix
 def test_limit_can_exceed_api_page_size(telha: Telha, open_queue: Callable[..., Queue]) -> None:
     with open_queue() as queue:
         for _ in range(2):

@@ -8,9 +8,8 @@ from uuid import UUID
 
 import pytest
 
-from telha_queue import Queue, Scope, connect
+from telha_queue import Scope, connect
 from telha_queue.cli import pauses
-from telha_queue.errors import UnsupportedByEngine
 from telha_queue.limits import Limit, LimitOverride, WaitReason
 from telha_queue.render import overrides, waiting
 from tests.cli.test_limits import queue
@@ -23,6 +22,7 @@ def lines(result):
     return [" ".join(line.split()) for line in result.stdout.splitlines()]
 
 
+@pytest.mark.quick
 def test_list_names_the_keys_that_need_attention(telha, queue):
     metered_workload(queue)
     assert lines(telha("limits")) == [
@@ -38,6 +38,7 @@ def test_list_names_the_keys_that_need_attention(telha, queue):
     ]
 
 
+@pytest.mark.quick
 def test_jobs_explain_their_waits(telha, queue):
     jobs = metered_workload(queue)
     expected = {
@@ -85,15 +86,7 @@ def test_overrides_are_paged(telha, queue, monkeypatch):
     assert second.stderr == ""
 
 
-def test_list_works_with_an_older_server(telha, queue, monkeypatch):
-    def unsupported(*args, **options):
-        raise UnsupportedByEngine("upgrade the server")
-
-    monkeypatch.setattr(Queue, "limit_overrides", unsupported)
-    queue.set_limit("crm", running=1)
-    assert lines(telha("limits"))[1:] == ["crm all jobs 1 running"]
-
-
+@pytest.mark.quick
 def test_timed_pause(telha, queue, clock, monkeypatch):
     monkeypatch.setattr(pauses, "now_us", clock)
     queue.enqueue(ACME, "mail")
@@ -164,7 +157,6 @@ def test_rare_reasons(reason, phrase):
 
 @pytest.mark.parametrize("by", ["scope", "group", "kind"])
 @pytest.mark.parametrize("engine", ["directory", "postgres"])
-@pytest.mark.matrix(keep=["directory-*"])
 def test_find_returns_exactly_the_override_of_a_key(request, open_queue, monkeypatch, engine, by):
     monkeypatch.setattr(overrides, "MAX_LIST", 2)
     scopes = [None] if by == "kind" else [Scope.SYSTEM, Scope.tenant(UUID(int=1)), Scope.tenant(UUID(int=2)), ACME]

@@ -2,6 +2,7 @@
 
 import json
 import signal
+import threading
 from contextlib import ExitStack
 
 import pytest
@@ -9,6 +10,7 @@ import pytest
 from telha_queue import Queue, connect
 from telha_queue.cli import exits
 from telha_queue.server import Server, ServerSettings
+from telha_queue.worker import Worker, task
 from tests.cli.conftest import ACME
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.output_rows import store_output
@@ -48,7 +50,6 @@ def queue(request, path, monkeypatch):
         yield queue
 
 
-@pytest.mark.matrix
 def test_follow_ends_with_the_job_an_interrupt_or_the_pipe(queue, telha, telha_process):
     job = queue.enqueue(ACME, "answer")
     store_output(queue, job, 1, b'"one"')
@@ -64,3 +65,23 @@ def test_follow_ends_with_the_job_an_interrupt_or_the_pipe(queue, telha, telha_p
     assert [(each.wait(TIMEOUT_SECS), each.stderr.read()) for each in followers] == [(0, ""), (130, ""), (141, "")]
     assert whole.stdout.read() == "\n[reset: discard the output so far]\ntwo\n"
     assert telha("jobs", "output", job.job_id).stdout == "two\n"
+
+
+@pytest.mark.parametrize("queue", ["directory", "postgres"], indirect=True)  # a server passes no hints to its clients
+def test_follow_wakes_by_a_hint_instead_of_polling(queue, telha, monkeypatch):
+    is_idle, has_read = threading.Event(), threading.Event()
+
+    def pause_secs(reader):
+        (has_read if reader.position else is_idle).set()
+        return 0.01 if reader.position else 10 * TIMEOUT_SECS  # only a hint ends the first pause in time
+
+    @task("answer", output=str)
+    def answer(job):
+        is_idle.wait(TIMEOUT_SECS)
+        while not has_read.wait(0.3) and not job.lost.wait(0):  # the reader's request for hints may be on its way
+            job.emit("x")
+
+    monkeypatch.setattr("telha_queue.output.OutputReader.pause_secs", property(pause_secs))
+    job = answer.enqueue(queue, ACME)
+    with Worker(queue, tasks=[answer]):
+        assert set(telha("jobs", "output", job.job_id, "--follow").stdout) == {"x", "\n"}

@@ -101,3 +101,23 @@ def test_actor_falls_back_without_user_name(telha: Telha, monkeypatch: pytest.Mo
     monkeypatch.delenv("TELHA_ACTOR")
     monkeypatch.setattr("getpass.getuser", missing_user)
     assert json.loads(telha("pause", "--kind", "x", "--json").stdout)["actor"] == "telha"
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(
+    ("pauses", "resumed", "exit_code", "remaining"),
+    [
+        (["--scope acme"], "--kind mail", 1, "--scope acme"),
+        (["--scope acme --kind mail"], "--kind mail", 1, "--scope acme --kind mail"),
+        (["--kind mail", "--scope acme --kind mail"], "--scope acme --kind mail", 1, "--kind mail"),
+        (["--kind mail", "--scope acme"], "--kind mail", 0, "--scope acme"),
+        (["--kind sms"], "--kind mail", 0, None),
+    ],
+)
+def test_resume_names_the_pauses_that_remain(telha, open_queue, pauses, resumed, exit_code, remaining) -> None:
+    open_queue().close()
+    for words in pauses:
+        telha("pause", *words.split())
+    result = telha("resume", *resumed.split())
+    assert result.exit_code == exit_code
+    assert result.stderr.endswith(f"telha resume {remaining}\n") if remaining else "not paused" in result.stderr

@@ -43,6 +43,11 @@ def limit_key(queue: Queue) -> object:
     return "crm --scope acme --json"
 
 
+def one_job(queue: Queue) -> object:
+    dead(queue)
+    return "--json"
+
+
 def no_setup(queue: Queue) -> object:
     return "--json"
 
@@ -69,12 +74,13 @@ MUTATING: dict[str, tuple[Permission, Prepare, str]] = {
     "jobs reap": (Permission.ADMIN, no_setup, "reclaimed"),
     "changes --keep 1000": (Permission.ADMIN, no_setup, "after"),
     "fsck --repair": (Permission.ADMIN, no_setup, "repaired"),
+    "erase --scope acme --yes": (Permission.ADMIN, one_job, "acme"),
     "snapshot monday": (Permission.ADMIN, no_setup, "directory"),
 }
 READ_ONLY = {
     *("jobs list", "jobs export", "jobs show", "jobs graph", "jobs result", "jobs wait", "jobs watch"),
     *("top", "workers", "stats", "changes", "paused", "limits list", "limits weights", "config show"),
-    *("jobs output", "limits overrides", "schedules list", "schedules show"),
+    *("jobs output", "jobs causes", "jobs counts", "limits overrides", "schedules list", "schedules show"),
 }
 SCHEDULE_CHANGES = {f"schedules {name}" for name in ("add", "edit", "pause", "resume", "run", "remove")}
 """These need several permissions, which tests/schedules/test_permissions.py checks."""
@@ -105,6 +111,7 @@ def commands(group: click.Command, *names: str) -> Iterator[str]:
         yield " ".join(names)
 
 
+@pytest.mark.quick
 def test_every_server_command_is_classified() -> None:
     covered = {name for name in commands(root) if any(f"{args} ".startswith(f"{name} ") for args in MUTATING)}
     assert covered | SCHEDULE_CHANGES | READ_ONLY | LONG_RUNNING | CHECKS == set(commands(root))
@@ -177,7 +184,9 @@ def test_tenant_reads_own_jobs_without_scope_flag(
         queue.set_weight(Scope.named(name), 2)
     monkeypatch.setenv("TELHA_TOKEN", Tokens(path).create("ci", [ACME], [Permission.READ]))
     store_output(queue, job, 1, b'"sending"')
-    id_args = [job.job_id] if args.startswith("jobs") and args not in ("jobs list", "jobs export") else []
+    id_args = (
+        [job.job_id] if args.startswith("jobs") and args not in ("jobs list", "jobs export", "jobs causes") else []
+    )
     if args.startswith("schedules"):
         for scope, kind in ((ACME, "mail"), (Scope.named("globex"), "secret")):
             set_schedule(queue, scope, "hourly", JobSpec(kind), every_secs=3600)
@@ -191,6 +200,8 @@ def test_tenant_reads_own_jobs_without_scope_flag(
     result = telha(*args.split(), *id_args)
     notices = {
         "paused": "nothing is paused\n",
+        "jobs causes": "no jobs match\n",
+        "jobs counts": f"the job has no children; to see the steps that it has reached: telha jobs show {job.job_id}\n",
         "workers": "no workers are listed; telha worker starts one\n",
         "jobs export": "1 job exported (1 completed), with 0 bytes of payload\n",
     }

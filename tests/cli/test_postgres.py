@@ -109,6 +109,7 @@ def test_password_is_never_printed(telha, jobs, postgres, postgres_schema):
         assert expected in result.stdout + result.stderr
 
 
+@pytest.mark.quick
 def test_recover_lists_the_tokens_that_a_backup_may_have_brought_back(telha, run, jobs):
     assert telha("recover").stderr.endswith("; there are none now\n")
     run("token", "create", "alice", "--all-scopes")
@@ -137,7 +138,6 @@ def test_tokens_are_stored_in_the_database(telha, run, jobs):
     assert [telha("token", "revoke", "alice").exit_code for _ in range(2)] == [0, 1]
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("options", [(), ("--processes", 2)], ids=["one", "several"])
 def test_worker_runs_jobs_and_schedules_one_tick(telha, telha_process, jobs, tmp_path, options):
     (tmp_path / "app.py").write_text(MODULE)
@@ -150,7 +150,6 @@ def test_worker_runs_jobs_and_schedules_one_tick(telha, telha_process, jobs, tmp
     assert jobs.counts_by_kind()["tick"][JobState.PENDING] == 1
 
 
-@pytest.mark.matrix
 def test_two_servers_start_together_on_a_new_queue(telha_process, tmp_path):
     servers = [telha_process("serve", "--create", "--http", "127.0.0.1:0", cwd=tmp_path) for _ in range(2)]
     for server in servers:

@@ -72,14 +72,12 @@ def test_no_color_disables_escape_sequences(telha_process: Start, job_id: UUID) 
     assert "\x1b" not in on_terminal(telha_process, "jobs", "show", job_id, NO_COLOR="1")
 
 
-@pytest.mark.matrix
 def test_pipe_ignores_force_color(telha_process: Start, job_id: UUID) -> None:
     out, _ = telha_process("jobs", "list", env={**os.environ, "FORCE_COLOR": "1"}).communicate(timeout=20)
     assert "\x1b" not in out
 
 
 @pytest.mark.parametrize("args", [("--version",), ("jobs", "list", "--json"), ("jobs", "list"), ("stats", "--json")])
-@pytest.mark.matrix
 def test_rich_is_imported_for_a_terminal_only(path: Path, job_id: UUID, args: tuple[str, ...]) -> None:
     program = "import atexit, sys; atexit.register(lambda: print('rich' in sys.modules, file=sys.stderr))"
     program += "; from telha_queue.cli import main; main()"
@@ -92,7 +90,6 @@ def test_rich_is_imported_for_a_terminal_only(path: Path, job_id: UUID, args: tu
 
 @pytest.mark.usefixtures("job_id")
 @pytest.mark.parametrize("missing", ["click", "rich"])
-@pytest.mark.matrix(keep=["click"])
 def test_missing_cli_extra_is_reported(missing: str) -> None:
     program = f"import sys; sys.modules[{missing!r}] = None; sys.stdout.isatty = lambda: True"
     program += "; from telha_queue.cli import main; main()"
@@ -110,7 +107,6 @@ def test_missing_cli_extra_is_reported(missing: str) -> None:
         ("telha_queue._internal._wire", "a compiled module of telha-queue is missing"),
     ],
 )
-@pytest.mark.matrix
 def test_serve_reports_missing_dependency(path: Path, missing: str, message: str) -> None:
     program = f"import sys; sys.modules[{missing!r}] = None; from telha_queue.cli import main; main()"
     command = [sys.executable, "-c", program, "serve", "--create", "--path", path]
@@ -119,11 +115,11 @@ def test_serve_reports_missing_dependency(path: Path, missing: str, message: str
     assert result.stderr.startswith(f"telha: {message}")
 
 
+@pytest.mark.quick
 def test_version_is_printed(telha_process: Start) -> None:
     assert telha_process("--version").communicate(timeout=20) == (f"telha {__version__}\n", "")
 
 
-@pytest.mark.matrix
 def test_unencodable_text_is_escaped(telha_process: Start) -> None:
     env = {**os.environ, "PYTHONIOENCODING": "latin-1"}
     process = telha_process("jobs", "enqueue", "任務", "--create", "--json", env=env)
@@ -143,7 +139,6 @@ def test_broken_pipe_exits_141_silently(telha_process: Start, open_queue: Callab
     assert (process.returncode, stderr) == (141, "")
 
 
-@pytest.mark.matrix
 @pytest.mark.linux(tool="/dev/full")
 def test_full_output_device_prints_one_line(telha_process: Start, job_id: UUID) -> None:
     with Path("/dev/full").open("w") as full:
@@ -156,7 +151,6 @@ def test_full_output_device_prints_one_line(telha_process: Start, job_id: UUID) 
     ("closed", "code", "stderr"),
     [("<&-", 0, "no jobs match\n"), (">&-", 1, "telha: standard output is closed\n"), ("2>&-", 0, "")],
 )
-@pytest.mark.matrix
 def test_closed_standard_stream_causes_no_traceback(job_id: UUID, closed: str, code: int, stderr: str) -> None:
     command = ["sh", "-c", f'exec "$@" {closed}', "sh", *COMMAND, "jobs", "list", "--state", "pending"]
     result = subprocess.run(command, capture_output=True, text=True, check=False, timeout=20)
@@ -164,14 +158,12 @@ def test_closed_standard_stream_causes_no_traceback(job_id: UUID, closed: str, c
 
 
 @pytest.mark.parametrize("args", ["jobs enqueue --jsonl -", "jobs enqueue x --payload-file -", "mcp"])
-@pytest.mark.matrix
 def test_reading_closed_stdin_is_a_usage_error(job_id: UUID, args: str) -> None:
     command = ["sh", "-c", 'exec "$@" <&-', "sh", *COMMAND, *args.split()]
     result = subprocess.run(command, capture_output=True, text=True, check=False, timeout=20)
     assert (result.returncode, result.stderr) == (2, "telha: standard input is closed; connect it to a pipe or file\n")
 
 
-@pytest.mark.matrix
 def test_mcp_with_unreadable_stdin_is_a_usage_error(job_id: UUID) -> None:
     command = ["sh", "-c", 'exec "$@" 0>/dev/null', "sh", *COMMAND, "mcp"]
     result = subprocess.run(command, capture_output=True, text=True, check=False, timeout=20)

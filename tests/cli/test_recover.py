@@ -7,11 +7,14 @@ import os
 from collections.abc import Callable
 from pathlib import Path
 
+import pytest
 from click.testing import Result
 
 from telha_queue.config import QueueConfig
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+
+pytestmark = pytest.mark.quick
 
 Telha = Callable[..., Result]
 

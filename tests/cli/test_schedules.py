@@ -9,6 +9,7 @@ import pytest
 from telha_queue import Exact, JobSpec, Queue
 from telha_queue.schedules import list_schedules, pause_schedule, remove_schedule, set_schedule
 from telha_queue.testing import run_due
+from telha_queue.worker import periodic, task
 from tests.cli.conftest import ACME
 from tests.polling import wait_until
 
@@ -38,7 +39,7 @@ def test_the_life_of_a_schedule(telha, open_queue):
 
     assert telha("schedules", "remove", *NIGHTLY).stdout == "removed: nightly\n"
     missing = telha("schedules", "show", *NIGHTLY)
-    message = "scope acme has no stored schedule named 'nightly'; pass its scope, which telha schedules lists"
+    message = "scope acme has no stored schedule named 'nightly'; telha schedules lists the names"
     assert (missing.exit_code, missing.stderr) == (1, f"telha: {message}\n")
 
 
@@ -48,6 +49,7 @@ def test_the_life_of_a_schedule(telha, open_queue):
         (("add", "x", "k"), "pass --cron or --every, as in"),
         (("add", "x", "k", "--cron", "@daily", "--every", "1h"), "not both"),
         (("add", "x", "k", "--cron", "0 25 * * *"), "invalid cron expression"),
+        (("edit", "x", "--header", "a=1", "--header", "a=2"), "the header 'a' is given more than once"),
         (("edit", "x"), "nothing to change"),
     ],
 )
@@ -57,14 +59,25 @@ def test_invalid_usage(telha, open_queue, arguments, message):
     assert (result.exit_code, message in result.stderr) == (2, True)
 
 
-def test_a_bulk_cancel_warns_of_schedules(telha):
+@pytest.mark.quick
+def test_a_missing_schedule_is_explained(telha, open_queue):
+    telha("schedules", "add", *NIGHTLY, "report", "--every", "1h", "--create")
+    with open_queue() as queue:
+        run_due(queue, [periodic("@yearly")(task("sweep")(lambda job: None))])
+    assert telha("schedules", "pause", "nightly").stderr.endswith("; scope acme has one, so pass --scope\n")
+    result = telha("schedules", "run", "sweep")
+    assert (result.exit_code, "it is a periodic task" in result.stderr) == (1, True)
+
+
+@pytest.mark.quick
+def test_a_bulk_cancel_skips_schedules(telha):
     telha("schedules", "add", *NIGHTLY, "report", "--every", "1h", "--create")
     for options in (["--dry-run"], []):
-        assert "this includes 1 stored schedule;" in telha("jobs", "cancel", "--all", *options).stderr
-    assert "stopped" in telha("schedules").stdout
+        assert "1 skipped because they are stored schedules" in telha("jobs", "cancel", "--all", *options).stdout
+    assert "stopped" not in telha("schedules").stdout
 
 
-@pytest.mark.parametrize("way", ["export", "snapshot", pytest.param("copy", marks=pytest.mark.matrix)])
+@pytest.mark.parametrize("way", ["export", "snapshot", "copy"])
 def test_schedules_move_with_the_queue(telha, open_queue, clock, path, tmp_path, request, way):
     def summary(queue):
         return [(each.scope, each.name, each.state, each.definition, each.next_at) for each in list_schedules(queue)]
@@ -74,7 +87,7 @@ def test_schedules_move_with_the_queue(telha, open_queue, clock, path, tmp_path,
             set_schedule(queue, ACME, name, JobSpec("report", b"\xff\n"), every_secs=60)
         clock.advance(60)
         with pytest.MonkeyPatch.context() as patch:  # as for a worker that may not purge
-            patch.setattr("telha_queue.worker.scheduling.stored_schedules.purge_previous", lambda *arguments: None)
+            patch.setattr("telha_queue.schedules.stored_schedules.purge_previous", lambda *arguments: None)
             run_due(queue, [], stored_schedules=True)
             clock.advance(60)
             run_due(queue, [], stored_schedules=True)
@@ -101,7 +114,6 @@ def test_schedules_move_with_the_queue(telha, open_queue, clock, path, tmp_path,
         assert len(queue.list(kinds="report")) == 7
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("flags", [(), ("--no-stored-schedules",)])
 def test_the_worker_command_runs_them_by_default(telha_process, path, tmp_path, flags):
     (tmp_path / "tasks.py").write_text(

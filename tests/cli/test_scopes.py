@@ -14,6 +14,8 @@ from telha_queue.queue import Queue
 from telha_queue.render import scopes
 from telha_queue.scope import Scope
 
+pytestmark = pytest.mark.quick
+
 Telha = Callable[..., Result]
 ACME = Scope.named("acme")
 SPACE = Scope.tenant(UUID(int=7), UUID(int=8))

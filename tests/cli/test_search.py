@@ -98,6 +98,7 @@ def test_since_is_inclusive_and_until_exclusive(telha, jobs):
     assert kinds(telha("jobs", "list", "--json", "--until", ended)) == ["waiting", "old"]
 
 
+@pytest.mark.quick
 def test_id_prefix_finds_an_archived_job(telha, jobs):
     assert kinds(telha("jobs", "list", "--json", "--id", str(jobs["filed"].job_id)[:13].upper())) == ["filed"]
 
@@ -111,7 +112,6 @@ def test_search_table_shows_when_jobs_ended(telha, jobs, monkeypatch):
     assert max(map(len, telha("jobs", "list", "--newest").stdout.splitlines())) <= 80
 
 
-@pytest.mark.matrix
 def test_search_that_reaches_its_bound_says_so_and_can_be_continued(telha, path):
     with Queue.open(path, FAST_CONFIG) as queue:
         queue.enqueue(ACME, "needle", headers={"trace": "7"})

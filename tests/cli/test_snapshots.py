@@ -63,6 +63,7 @@ def test_snapshot_and_restore_json(telha: Telha, source: Path, tmp_path: Path) -
     assert document == {"directory": str(tmp_path / "r"), "jobs": 2, "leases_ended": 1, "corrupt": 0}
 
 
+@pytest.mark.quick
 def test_invalid_paths_exit_4_and_create_nothing(telha: Telha, source: Path, tmp_path: Path) -> None:
     for args, expected in (
         (("snapshot", tmp_path / "none", tmp_path / "s"), "no queue"),

@@ -65,6 +65,7 @@ def test_stats_filters_by_scope(telha: Telha) -> None:
         assert document["total"]["pending"] == 2
 
 
+@pytest.mark.quick
 def test_info_shows_path_versions_and_setting_sources(
     telha: Telha, path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -4,6 +4,8 @@ import pytest
 
 from telha_queue.cli import tables
 
+pytestmark = pytest.mark.quick
+
 TABLE = tables.Table(
     ("ID", "N", "NAME"),
     [tables.Row(("a", "10", "[red]x[/red]")), tables.Row(("bcd", "9", "\x1b[2J"), "note\n")],

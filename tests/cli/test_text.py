@@ -6,6 +6,8 @@ import pytest
 
 from telha_queue.render import text
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("us", "expected"),

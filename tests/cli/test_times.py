@@ -8,6 +8,8 @@ from telha_queue.errors import InvalidArgument
 from telha_queue.render.parse import time_of
 from telha_queue.render.text import iso_time
 
+pytestmark = pytest.mark.quick
+
 NOW = 1_800_000_000_000_000  # 2027-01-15T08:00:00Z
 SECOND = 1_000_000
 

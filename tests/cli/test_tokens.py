@@ -11,6 +11,8 @@ from click.testing import Result
 from telha_queue.cli import exits
 from telha_queue.queue import Queue
 
+pytestmark = pytest.mark.quick
+
 Telha = Callable[..., Result]
 
 
@@ -19,11 +21,9 @@ def _queue(path: Path) -> None:
     Queue.open(path).close()
 
 
-def test_first_token_warns_about_loopback(telha: Telha) -> None:
-    first, second = (telha("token", "create", name, "--all-scopes") for name in ("alice", "bob"))
-    assert "loopback addresses" in first.stderr
-    assert len(first.stdout.splitlines()) == 1
-    assert (second.exit_code, second.stderr) == (0, "")
+def test_create_prints_only_the_secret(telha: Telha) -> None:
+    result = telha("token", "create", "alice", "--all-scopes")
+    assert (result.exit_code, len(result.stdout.splitlines()), result.stderr) == (0, 1, "")
 
 
 @pytest.mark.parametrize(

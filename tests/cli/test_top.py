@@ -1,7 +1,8 @@
-"""`telha top` with worker addresses."""
+"""`telha top` with worker addresses, and by scope."""
 
 from __future__ import annotations
 
+import json
 import os
 import pty
 from collections.abc import Callable, Iterator
@@ -13,9 +14,10 @@ import pytest
 from click.testing import Result
 from rich.console import Console
 
-from telha_queue.cli.top import WorkersSample, workers_view
+from telha_queue import JobSpec, Scope
+from telha_queue.cli.top import WorkersSample, queue_view, sample_queue, workers_view
 from telha_queue.queue import Queue
-from telha_queue.testing import memory_queue
+from telha_queue.testing import ManualClock, memory_queue
 from telha_queue.worker import Job, Worker, task
 
 
@@ -29,6 +31,7 @@ def queue() -> Iterator[Queue]:
         yield queue
 
 
+@pytest.mark.quick
 def test_unreachable_worker_does_not_hide_others(telha: Callable[..., Result], queue: Queue, path: Path) -> None:
     reachable, unreachable = (f"unix:{path.parent / name}" for name in ("there", "gone"))
     with Worker(queue, tasks=[mail], worker_id="living", health=reachable):
@@ -44,6 +47,7 @@ def test_unreachable_worker_does_not_hide_others(telha: Callable[..., Result], q
     assert output.stderr.count("\n") == 1
 
 
+@pytest.mark.quick
 def test_rates_use_workers_present_in_both_samples(queue: Queue) -> None:
     status = Worker(queue, tasks=[mail]).status()
 
@@ -75,6 +79,28 @@ def test_live_view_keeps_polling_missing_worker(
     finally:
         os.close(terminal)
         os.close(screen)
+
+
+@pytest.mark.quick
+def test_by_scope_puts_the_flood_first(telha: Callable[..., Result], open_queue: Any, clock: ManualClock) -> None:
+    flood = Scope.named("flood")
+    with open_queue() as queue:
+        for number in range(22):
+            queue.enqueue(Scope.named(f"tenant-{number}"), "mail")
+        queue.enqueue_many(flood, [JobSpec("mail")] * 50)
+        before = sample_queue(queue, by_scope=True)
+        clock.advance(2)
+        queue.complete_many(queue.lease_many(flood, 10, worker_id="w"))
+        console = Console(width=200)
+        with console.capture() as output:
+            console.print(queue_view(sample_queue(queue, by_scope=True), before))
+    rows = [line.split() for line in output.get().splitlines()]
+    assert ["flood", "5", "40", "0", "10", "0", "2", "s"] in rows
+    assert ["and", "3", "more", "3", "0", "0", "0"] in rows
+    scopes = json.loads(telha("top", "--by-scope", "--json").stdout)["scopes"]
+    assert (len(scopes), scopes[0]["scope_name"], scopes[0]["pending"]) == (20, "flood", 40)
+    assert "flood" in telha("top", "--by-scope", "--once").stdout
+    assert telha("top", "--by-scope", "127.0.0.1:1").exit_code == 2
 
 
 def _read_until(screen: int, text: bytes) -> None:

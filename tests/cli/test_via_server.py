@@ -41,6 +41,7 @@ def test_command_discovers_server_from_directory(telha: Telha, queue: Queue) -> 
     assert f"telha jobs reschedule {job_id} --delay-secs 0" in telha("jobs", "retry", job_id).stderr
 
 
+@pytest.mark.quick
 def test_exclusive_command_reports_running_server(telha: Telha, queue: Queue, path: Path) -> None:
     result = telha("recover")
     assert result.exit_code == exits.LOCKED

@@ -92,7 +92,6 @@ def shell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Shell]:
     end_owners(tmp_path)
 
 
-@pytest.mark.matrix
 def test_walkthrough_commands_match_output(shell: Shell, tmp_path: Path) -> None:
     pytest.importorskip("grpc")
     [module] = re.findall(r"```python\n(.*?)```", PAGE, re.DOTALL)

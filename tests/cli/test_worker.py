@@ -53,6 +53,7 @@ def module(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
     return "app_tasks"
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("target", ["app_tasks", "app_tasks:ingest", "app_tasks:make"])
 def test_worker_runs_tasks_until_sigterm(
     telha_process: Callable[..., object], path: Path, module: str, target: str, monkeypatch: pytest.MonkeyPatch
@@ -73,7 +74,6 @@ def test_worker_runs_tasks_until_sigterm(
 
 
 @pytest.mark.parametrize(("option", "variable"), [("77", "5"), (None, "77")])
-@pytest.mark.matrix
 def test_lease_ttl_applies_through_server(
     telha_process: Callable[..., Any],
     path: Path,
@@ -142,7 +142,6 @@ def test_import_error_reports_location(
     assert result.stderr == f"telha: importing module app_broken failed: {expected.format(tmp_path)}"
 
 
-@pytest.mark.matrix
 def test_module_that_opens_queue_exits_3(
     telha: Callable[..., Any], path: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -166,7 +165,6 @@ def test_invalid_worker_option_exits_2(telha: Callable[..., object], path: Path,
     )  # fmt: skip
 
 
-@pytest.mark.matrix
 def test_top_shows_worker_once_started(
     telha: Callable[..., object], telha_process: Callable[..., object], path: Path, module: str, tmp_path: Path
 ) -> None:

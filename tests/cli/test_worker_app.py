@@ -64,7 +64,7 @@ def check_worker(process, location: str | Path) -> str:
     return log
 
 
-@pytest.mark.matrix(keep=["tasks:app"])
+@pytest.mark.quick
 @pytest.mark.parametrize("arguments", ["tasks:app", "tasks --processes 2 --concurrency 3 --preset fail-fast"])
 def test_worker_uses_the_apps_queue(telha_process, path: Path, arguments: str) -> None:
     log = check_worker(telha_process("worker", *arguments.split()), "jobs")
@@ -73,7 +73,6 @@ def test_worker_uses_the_apps_queue(telha_process, path: Path, arguments: str) -
     assert not path.exists()
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("flag", ["--path", "--server"])
 def test_flag_overrides_the_apps_queue(telha_process, path: Path, flag: str, request) -> None:
     location = str(path) if flag == "--path" else request.getfixturevalue("postgres_url")
@@ -81,7 +80,6 @@ def test_flag_overrides_the_apps_queue(telha_process, path: Path, flag: str, req
     assert not Path("jobs").exists()
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("source", ["flag", "address", "directory"])
 def test_tenants_token_needs_no_scope(telha_process, path: Path, source: str, monkeypatch) -> None:
     address = f"unix:{path}/telha.sock"

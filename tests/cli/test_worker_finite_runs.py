@@ -12,7 +12,6 @@ def work(job): ...
 """
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(("flag", "completed"), [("--batch", 3), ("--max-tasks=2", 2)])
 def test_worker_exits_by_itself(telha_process, path, tmp_path, flag, completed):
     (tmp_path / "finite.py").write_text(MODULE)
@@ -23,7 +22,6 @@ def test_worker_exits_by_itself(telha_process, path, tmp_path, flag, completed):
         assert queue.counts()[JobState.COMPLETED] == completed
 
 
-@pytest.mark.matrix
 def test_batch_can_wait_for_limits(telha_process, path, tmp_path):
     (tmp_path / "finite.py").write_text(MODULE)
     with Queue.open(path, shared=True) as queue:
@@ -34,7 +32,6 @@ def test_batch_can_wait_for_limits(telha_process, path, tmp_path):
         assert queue.counts()[JobState.COMPLETED] == 3
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("flags", "text"),
     [

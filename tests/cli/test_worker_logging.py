@@ -10,7 +10,7 @@ from telha_queue import Queue, Scope
 from tests.polling import wait_until
 
 MODULE = """
-import logging, logging.config, logging.handlers, multiprocessing, threading
+import logging, logging.config, logging.handlers, threading
 from decimal import Decimal
 from telha_queue.worker import task
 
@@ -25,16 +25,9 @@ def replace_root(level):
     root, handlers = dict(level=level, handlers=["file"]), dict(file={"()": file})
     logging.config.dictConfig(dict(version=1, disable_existing_loggers=False, handlers=handlers, root=root))
 
-class LoggingList(list):  # logs during basicConfig, as another thread may
-    def __iter__(self):
-        log.warning("before")
-        yield from self.copy()
-        log.warning("after")
-
 def in_task(): ...
 
 SETUP
-logging.info("imported")
 
 def charge(job):
     in_task()
@@ -46,70 +39,54 @@ process = task("process", process=True)(charge)
 """
 KINDS = "thread", "process"
 DEBUG, INFO, WARNING = ["debug", "info", "warning"], ["info", "warning"], ["warning"]
-CASES = {  # the set-up, --log-level, the levels in the file, and those on standard error
-    "basic": ("logging.basicConfig(handlers=[file(), logging.StreamHandler()], level='DEBUG')", None, DEBUG, INFO),
-    "quiet": ("logging.basicConfig(handlers=[file()], level='WARNING')", None, WARNING, INFO),
-    "stray": ("logging.basicConfig(level='DEBUG')", None, [], INFO),
-    "unwritable": ("logging.basicConfig(filename='missing/shop.log')", None, [], INFO),
-    "meanwhile": ("logging.basicConfig(handlers=LoggingList([logging.StreamHandler()]))", None, [], INFO),
-    "library": ("if not log.hasHandlers(): log.addHandler(logging.StreamHandler())", None, [], INFO),
-    "filter": ("logging.root.handlers[0].addFilter(lambda record: record.levelname != 'INFO')", None, [], WARNING),
-    "root-level": ("logging.basicConfig(level='DEBUG'); logging.root.setLevel('DEBUG')", None, [], DEBUG),
-    "named": ("log.addHandler(file()); log.setLevel('DEBUG')", None, DEBUG, DEBUG),
-    "rotating": ("logging.root.addHandler(file(logging.handlers.RotatingFileHandler))", "warning", INFO, WARNING),
-    "buffer": ("log.addHandler(logging.handlers.MemoryHandler(99, target=file())); log.propagate = 0", None, INFO, []),
-    "replaced": ("replace_root('DEBUG')", None, DEBUG, []),
-    "replaced-flag": ("replace_root('WARNING')", "DEBUG", WARNING, DEBUG),
+BASIC = "logging.basicConfig(handlers=[file()], level='DEBUG')"
+FACTORY = f"""
+def factory(queue):
+    from telha_queue.worker import Worker
+    {BASIC}
+    return Worker(queue, tasks=[thread, process])
+"""
+CASES = {  # the set-up, the command's arguments, the levels in the file, and those on standard error
+    "none": ("", "tasks", [], INFO),
+    "none-flag": ("log.setLevel('DEBUG')", "tasks --log-level warning", [], WARNING),
+    "basic": (BASIC, "tasks", DEBUG, []),
+    "basic-flag": (BASIC, "tasks --log-level warning", WARNING, []),
+    "no-level": ("if not logging.root.hasHandlers(): logging.root.addHandler(file())", "tasks", INFO, []),
+    "replaced": ("replace_root('WARNING')", "tasks", WARNING, []),
+    "replaced-flag": ("replace_root('WARNING')", "tasks --log-level DEBUG", DEBUG, []),
+    "named": ("log.addHandler(file()); log.setLevel('DEBUG')", "tasks", DEBUG, []),
+    "buffer": ("log.addHandler(logging.handlers.MemoryHandler(99, target=file()))", "tasks", INFO, []),
+    "library": ("log.addHandler(logging.NullHandler())", "tasks", [], INFO),
+    "factory": (FACTORY, "tasks:factory", DEBUG, []),
+    "lifespan": (f"def logs(): {BASIC}; yield", "tasks --lifespan logs", DEBUG, []),
+    "root-call": ("def in_task(): logging.info('calls basicConfig')", "tasks", [], INFO),
 }
 
 
-@pytest.fixture
-def check_levels(telha_process, path, tmp_path):
-    def check(kinds, setup, flag, in_file, on_stderr):
-        (tmp_path / "tasks.py").write_text(MODULE.replace("SETUP", setup))
-        (tmp_path / "shop.log").touch()
-        with Queue.open(path) as queue:
-            for kind in kinds:
-                queue.enqueue(Scope.SYSTEM, kind)
-        flags = ["--log-level", flag] if flag else []
-        process = telha_process("worker", "tasks", "--batch", "--log-format", "json", *flags, cwd=tmp_path)
-        printed = [json.loads(line) for line in process.communicate(timeout=120)[1].splitlines()]
-        written = (tmp_path / "shop.log").read_text().splitlines()
-        for kind in kinds:
-            assert [line["level"] for line in printed if line.get("kind") == kind] == on_stderr
-            prefix = f"charge {kind}"
-            expected = [f"{prefix} {each} 3.00" for each in in_file]
-            assert [line for line in written if line.startswith(prefix)] == expected
-        return [line["text"] for line in printed]
-
-    return check
-
-
+@pytest.mark.quick
 @pytest.mark.parametrize("case", CASES)
-def test_each_record_reaches_each_handler_once(check_levels, case):
-    texts = check_levels(KINDS, *CASES[case])
-    assert sum("--log-level" in text for text in texts) == (case in ("basic", "stray", "root-level"))
-
-
-@pytest.mark.parametrize(
-    ("setup", "flag", "in_file", "on_stderr"),
-    [
-        ("def in_task(): " + CASES["basic"][0], None, DEBUG, INFO),
-        ("def in_task(): " + CASES["quiet"][0], None, WARNING, INFO),
-        ("def in_task(): " + CASES["stray"][0], None, [], INFO),
-        ("def in_task(): logging.basicConfig(handlers=[file()])", "debug", INFO, DEBUG),
-        ("if multiprocessing.parent_process(): " + CASES["basic"][0], "warning", DEBUG, WARNING),
-    ],
-    ids=["basic", "quiet", "stray", "flag", "import"],
-)
-def test_basic_config_only_in_a_task_process(check_levels, setup, flag, in_file, on_stderr):
-    texts = check_levels(["process"], setup, flag, in_file, on_stderr)
-    assert sum("--log-level" in text for text in texts) == ("DEBUG" in setup and not flag)
+def test_command_writes_only_the_records_that_the_application_does_not_handle(telha_process, path, tmp_path, case):
+    setup, arguments, in_file, on_stderr = CASES[case]
+    (tmp_path / "tasks.py").write_text(MODULE.replace("SETUP", setup))
+    (tmp_path / "shop.log").touch()
+    with Queue.open(path) as queue:
+        for kind in KINDS:
+            queue.enqueue(Scope.SYSTEM, kind)
+    process = telha_process("worker", *arguments.split(), "--batch", "--log-format", "json", cwd=tmp_path)
+    printed = [json.loads(line) for line in process.communicate(timeout=120)[1].splitlines()]
+    written = (tmp_path / "shop.log").read_text()
+    for kind in KINDS:
+        prefix = f"charge {kind}"
+        assert [line["level"] for line in printed if line["text"].startswith(prefix)] == on_stderr
+        expected = [f"{prefix} {each} 3.00" for each in in_file]
+        assert [line for line in written.splitlines() if line.startswith(prefix)] == expected
+    has_root_handler = bool(in_file) and "log.addHandler" not in setup
+    assert ("--log-format does not apply" in written) == has_root_handler
 
 
 @pytest.mark.parametrize("command", ["worker --processes 2", "dev --http none"])
 def test_basic_config_applies_under_a_parent_process(telha_process, path, tmp_path, command):
-    setup = f"from telha_queue import App; app = App({str(path)!r}); {CASES['basic'][0]}"
+    setup = f"from telha_queue import App; app = App({str(path)!r}); {BASIC}"
     (tmp_path / "tasks.py").write_text(MODULE.replace("SETUP", setup))
     (file := tmp_path / "shop.log").touch()
     with Queue.open(path) as queue:
@@ -117,9 +94,7 @@ def test_basic_config_applies_under_a_parent_process(telha_process, path, tmp_pa
     process = telha_process(*command.split(), "tasks", cwd=tmp_path)
     wait_until(lambda: "charge process warning" in file.read_text())
     process.terminate()
-    stderr = process.communicate(timeout=120)[1]
-    assert stderr.count("charge process") == len(INFO)
-    assert stderr.count("--log-level") == 1
+    assert "charge process" not in process.communicate(timeout=120)[1]
     assert file.read_text().count("charge process") == len(DEBUG)
 
 

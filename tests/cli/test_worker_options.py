@@ -78,7 +78,7 @@ def arguments_for(telha, path, monkeypatch):
 
 def test_flags_become_worker_arguments(arguments_for):
     arguments = arguments_for(
-        *("--timeout-secs", "10m", "--no-retry-timeouts", "--apply-max-attempts", "--lease-grace-secs", "5"),
+        *("--timeout-secs", "10m", "--no-retry-timeouts", "--lease-grace-secs", "5"),
         *("--permanent", "Quota", "--permanent", "ValueError", "--transient", "json:JSONDecodeError"),
         *("--transient", "subprocess.TimeoutExpired", "--transient-text", "Try Again", "--unknown-errors", "DEAD"),
         *("--lane", "gpu:2=embed,ingest:", "--lane", " spare : 1 : Borrow = em ", "--late", "accept_if_unclaimed"),
@@ -90,7 +90,6 @@ def test_flags_become_worker_arguments(arguments_for):
     expected = {
         "timeout_secs": 600,
         "retries_timeout": False,
-        "applies_max_attempts": True,
         "lease_grace_secs": 5,
         "late": "accept_if_unclaimed",
         "lanes": (Lane("gpu", ["embed", "ingest:"], 2), Lane("spare", ["em"], 1, borrow=True)),
@@ -106,6 +105,7 @@ def test_omitted_flags_are_left_to_the_preset(arguments_for):
     assert not {"late", "retries_timeout", "lease_grace_secs"} & set(arguments)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("flags", "message"),
     [
@@ -139,7 +139,6 @@ def read_until(process, text, count=1):
 
 
 @pytest.mark.parametrize("processes", [[], ["--processes", "1"]], ids=["single", "supervised"])
-@pytest.mark.matrix
 def test_features_work_together_with_a_shared_owner(telha_process, path, processes):
     with Queue.open(path, FAST_CONFIG, shared=True) as queue:
         jobs = [queue.enqueue(ACME, "embed", b'{"text":"%s"}' % text) for text in (b"a", b"")]
@@ -157,7 +156,6 @@ def test_features_work_together_with_a_shared_owner(telha_process, path, process
 
 
 @pytest.mark.parametrize("processes", [[], ["--processes", "3"]], ids=["single", "supervised"])
-@pytest.mark.matrix
 def test_failure_to_open_a_resource_is_reported_once(telha_process, path, processes):
     Path("down").touch()
     with Queue.open(path, FAST_CONFIG, shared=True):
@@ -169,7 +167,6 @@ def test_failure_to_open_a_resource_is_reported_once(telha_process, path, proces
     )
 
 
-@pytest.mark.matrix
 def test_replacement_that_cannot_open_a_resource_is_restarted(telha_process, path):
     with Queue.open(path, FAST_CONFIG, shared=True) as queue:
         process = telha_process("worker", "--processes", "1", "--lifespan", "database", "app_hooks")

@@ -85,15 +85,17 @@ def queue(path: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterat
 
 @pytest.fixture
 def start(queue: Queue, telha_process: Callable[..., Any]) -> Callable[..., Group]:
-    common = ("worker", "--log-format", "json", "--processes", 2)
-    return lambda *args: Group(telha_process(*common, *args, start_new_session=True))
+
+    def common(args):
+        return "worker", "--log-format", "json", *([] if "--processes" in args else ["--processes", 2])
+
+    return lambda *args: Group(telha_process(*common(args), *args, start_new_session=True))
 
 
 def status_when(condition: Callable[[dict[str, Any]], bool]) -> dict[str, Any]:
     return wait_until(lambda: condition(status := fetch_status("unix:health.sock", 60)) and status, 60, 0.02)
 
 
-@pytest.mark.matrix(keep=["ctrl-c"])
 @pytest.mark.parametrize(
     ("send", "number", "via_server"),
     [(os.killpg, signal.SIGINT, False), (os.kill, signal.SIGTERM, True), (os.killpg, signal.SIGHUP, False)],
@@ -112,7 +114,6 @@ def test_signal_drains_every_process(queue, start, path, send, number, via_serve
     assert len(queue.list(kinds="tick")) == 1
 
 
-@pytest.mark.matrix
 def test_factory_workers_are_named_monitored_restarted_and_hurried(queue, start):
     for _ in range(3):
         queue.enqueue(ACME, "hold")
@@ -134,7 +135,6 @@ def test_factory_workers_are_named_monitored_restarted_and_hurried(queue, start)
     assert not Path("health.sock").exists()
 
 
-@pytest.mark.matrix
 def test_killed_supervisor_leaves_no_process(queue, start):
     job = queue.enqueue(ACME, "child")
     group = start("app")
@@ -147,7 +147,6 @@ def test_killed_supervisor_leaves_no_process(queue, start):
     group.process.communicate(timeout=60)  # every process holds the pipes
 
 
-@pytest.mark.matrix
 def test_failed_restart_backs_off_while_other_processes_work(queue, start):
     group = start("app")
     group.expect("works on", 2)
@@ -162,7 +161,6 @@ def test_failed_restart_backs_off_while_other_processes_work(queue, start):
     assert group.process.wait(60) == 0
 
 
-@pytest.mark.matrix
 def test_process_that_cannot_stop_is_killed(queue, start):
     queue.enqueue(ACME, "hang")
     group = start("--grace-secs", 0, "app")
@@ -172,7 +170,6 @@ def test_process_that_cannot_stop_is_killed(queue, start):
     assert group.process.wait(60) == 6
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("source", "args", "code", "message"),
     [
@@ -193,6 +190,7 @@ def test_startup_error_is_reported_once(queue, start, source, args, code, messag
     assert queue.get(ACME, job.job_id) == job
 
 
+@pytest.mark.quick
 def test_first_process_loads_before_any_other(start):
     set_up = """
 import time
@@ -207,7 +205,6 @@ assert os.path.exists("tables")
     assert not [line for line in group.lines if "while loading" in line["text"]]
 
 
-@pytest.mark.matrix
 def test_application_that_loads_only_once_stops_the_group(start):
     Path("app.py").write_text(f"{MODULE}\nos.mkdir('exclusive')")
     group = start("app")
@@ -215,7 +212,6 @@ def test_application_that_loads_only_once_stops_the_group(start):
     assert group.process.wait(60) == 2
 
 
-@pytest.mark.matrix
 def test_token_that_cannot_lease_stops_the_group(queue, start, telha, path, monkeypatch):
     monkeypatch.setenv("TELHA_TOKEN", telha("token", "create", "reader", "--all-scopes").stdout.strip())
     group = start("--server", f"unix:{path}/telha.sock", "app")
@@ -223,7 +219,6 @@ def test_token_that_cannot_lease_stops_the_group(queue, start, telha, path, monk
     assert (group.process.returncode, "restarting" in errors) == (2, False), errors
 
 
-@pytest.mark.matrix
 def test_application_may_share_the_queue_on_import(telha_process, shared_path, monkeypatch):
     monkeypatch.chdir(shared_path.parent)
     opens = "import telha_queue\nqueue = telha_queue.Queue.open('queue', shared=True)"

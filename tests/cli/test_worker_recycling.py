@@ -11,7 +11,7 @@ import pytest
 from telha_queue import JobState, Queue, Scope
 from tests.polling import TIMEOUT_SECS, wait_until
 
-pytestmark = [pytest.mark.matrix, pytest.mark.linux]
+pytestmark = pytest.mark.linux
 
 ACME = Scope.named("acme")
 MODULE = """

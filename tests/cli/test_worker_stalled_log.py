@@ -66,7 +66,6 @@ def start(telha_process, path, tmp_path, monkeypatch):
     return start
 
 
-@pytest.mark.matrix(keep=["fail"])
 @pytest.mark.parametrize("payload", ["fail", "print", "handler", "stdout"])
 def test_signal_ends_the_worker_and_its_files_are_flushed(start, tmp_path, payload):
     process = start(payload, "--grace-secs", 0)
@@ -75,7 +74,6 @@ def test_signal_ends_the_worker_and_its_files_are_flushed(start, tmp_path, paylo
     assert (tmp_path / "report").read_text() == "done"
 
 
-@pytest.mark.matrix
 def test_signal_ends_a_worker_with_green_threads(start, tmp_path, monkeypatch):
     pytest.importorskip("gevent")
     (tmp_path / "site").mkdir()
@@ -86,7 +84,6 @@ def test_signal_ends_a_worker_with_green_threads(start, tmp_path, monkeypatch):
     assert process.wait(60) == 6
 
 
-@pytest.mark.matrix
 def test_second_signal_ends_the_grace_period(start):
     process = start("fail", "--grace-secs", 3600)
     process.terminate()
@@ -94,7 +91,6 @@ def test_second_signal_ends_the_grace_period(start):
     assert process.wait(60) == 6
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("payload", ["fail", "crash"], ids=["while-stopping", "before-the-signal"])
 def test_supervisor_exits_although_its_own_log_call_blocks(start, tmp_path, payload):
     process = start(payload, "--grace-secs", 0, "--processes", 1)
@@ -112,7 +108,6 @@ def _exists(pid):
     return True
 
 
-@pytest.mark.matrix
 def test_slow_exit_is_not_cut_short_while_the_log_is_read(start):
     process = start("slow exit", "--grace-secs", 0.5)
     process.terminate()

@@ -6,9 +6,6 @@ import time
 import pytest
 
 from telha_queue import Exact, Queue
-from telha_queue.errors import UnsupportedByEngine
-from telha_queue.reports import WorkerSchedule
-from telha_queue.shared import service, values
 from telha_queue.testing import ManualClock, run_due
 from telha_queue.worker import periodic, task
 from tests.cli.conftest import ACME
@@ -34,6 +31,7 @@ def rows(result):
     return {line.split()[0]: " ".join(line.split()[1:]) for line in result.stdout.splitlines() if line.strip()}
 
 
+@pytest.mark.quick
 def test_queue_without_workers(telha, last_run):
     result = telha("workers")
     assert "no workers are listed" in result.stderr
@@ -59,22 +57,6 @@ def test_idle_worker_is_shown_by_both_commands(telha, path, last_run):
     assert (sample["workers"], sample["listed_workers"]) == ([], report["workers"])
     assert sample["schedules"] == report["schedules"]
     assert [entry["kind"] for entry in sample["unserved"]] == ["lonely[bold]", "sweep"]
-
-
-def test_older_owner(telha, path, last_run, monkeypatch):
-    methods = {name: method for name, method in service.METHODS.items() if "worker" not in name}
-    monkeypatch.setattr(service, "METHODS", methods)
-    for name in ("Exact", "WorkerInfo", "WorkerSchedule"):
-        monkeypatch.delitem(values._TYPES, name)
-    periodic_tasks = [WorkerSchedule("k", ACME, "every 1 s")]
-    with Queue.open(path, FAST_CONFIG) as queue, serving(queue, path):
-        with Queue.open(path, shared=True) as client, pytest.raises(UnsupportedByEngine):
-            client.announce_worker(ACME, Exact("k"), worker_id="w", started_at=0, schedules=periodic_tasks)
-        result = telha("workers")
-        assert json.loads(telha("top", "--json").stdout)["unserved"] is None
-        assert "mail" in rows(telha("top"))
-    assert result.exit_code != 0
-    assert "restart it with this version" in result.stderr
 
 
 def test_run_times_and_a_full_limit_are_shown_but_not_in_json(telha, path, open_queue, make_dead_job):

@@ -8,10 +8,11 @@ from unittest.mock import Mock
 import pytest
 
 from telha_queue import JobSpec, Queue, connect
+from telha_queue.cli import exits
 from telha_queue.errors import PermissionDenied
 from telha_queue.server import Server, ServerSettings
 from telha_queue.testing import run_due
-from telha_queue.worker import JSON, task
+from telha_queue.worker import JSON, Permanent, task
 from telha_queue.workflows import CONTROL_TASKS
 from tests.conftest import FAST_CONFIG
 from tests.workflows.harness import ACME, DEATH, Calls, Run, child, crash, workflow_task
@@ -152,7 +153,11 @@ def test_import_runs_no_loser_or_cancelled_child(telha, open_queue, load, target
     load(telha("jobs", "export").stdout, *target[0])
     with target[1]() as queue:
         run_due(queue, [workflow_task(function)], scope=ACME)
-        assert {job.kind: str(job.state) for job in queue.list(ACME)} == {"flow": "completed", "pay": "dead"}
+        assert {job.kind: str(job.state) for job in queue.list(ACME)} == {
+            "flow": "completed",
+            "sms": "completed",
+            "pay": "dead",
+        }
 
 
 @pytest.mark.parametrize("filters", [[], ["--state", "pending"]], ids=["all", "pending"])
@@ -172,7 +177,7 @@ def test_deferred_job_of_a_dead_child_is_imported_once(telha, open_queue, load, 
             assert len(queue.list(ACME, kinds="refund")) == 1
 
 
-def test_workflow_starts_again_without_the_right_to_restore_it(telha, open_queue, tmp_path, monkeypatch):
+def test_workflow_is_rejected_without_the_right_to_restore_it(telha, open_queue, tmp_path, monkeypatch):
     payroll = Payroll()
     with open_queue() as queue:
         payroll.begin(queue)
@@ -180,12 +185,15 @@ def test_workflow_starts_again_without_the_right_to_restore_it(telha, open_queue
     with monkeypatch.context() as patch:
         patch.setattr(Queue, "reschedule", Mock(side_effect=PermissionDenied("no right")))
         result = telha("jobs", "enqueue", "--jsonl", "-", "--path", tmp_path / "new", "--create", stdin=lines)
-    assert "will repeat its finished steps" in result.stderr
+    assert (result.exit_code, "no right" in result.stderr) == (1, True)
+    with Queue.open(tmp_path / "new") as queue:
+        assert queue.list() == []
+    assert telha("jobs", "enqueue", "--jsonl", "-", "--path", tmp_path / "new", stdin=lines).exit_code == 0
     with Queue.open(tmp_path / "new") as queue:
         assert payroll.finish(queue) == ["ada", "deposit", "tax"]
 
 
-def test_workflow_starts_again_without_room_for_the_import_header(telha, open_queue, tmp_path):
+def test_workflow_is_rejected_without_room_for_the_import_header(telha, open_queue, tmp_path):
     payroll = Payroll()
     with open_queue() as queue:
         payroll.begin(queue, headers={f"name-{number}": "value" for number in range(16)})
@@ -193,7 +201,76 @@ def test_workflow_starts_again_without_room_for_the_import_header(telha, open_qu
     result = telha("jobs", "enqueue", "--jsonl", "-", "--path", tmp_path / "new", "--create", stdin=lines)
     assert "has no room for the header telha-imported" in result.stderr
     with Queue.open(tmp_path / "new") as queue:
-        assert payroll.finish(queue) == ["ada", "deposit", "tax"]
+        assert queue.list() == []
+
+
+@pytest.mark.parametrize("filters", [[], ["--state", "dead"]], ids=["all", "dead"])
+@pytest.mark.parametrize("failing", ["ship", "label"])
+def test_dead_workflow_continues_at_its_failed_step(telha, open_queue, load, target, filters, failing):
+    calls = Calls(**{failing: [Permanent("no reply")]})
+    work = task("work", codec=JSON, keeps_result=True)(lambda job, name: calls(name))
+
+    def order(flow):
+        flow.step("charge", calls, "charge")
+        flow.gather("prepare", [child(work, "pack"), child(work, "label")])
+        flow.step("ship", calls, "ship")
+
+    tasks = [workflow_task(order), work, *CONTROL_TASKS]
+    with open_queue() as queue:
+        Run(queue, order)
+        run_due(queue, tasks, scope=ACME)
+    load(telha("jobs", "export", *filters).stdout, *target[0])
+    with target[1]() as queue:
+        (copy,) = queue.list(ACME, kinds="flow")
+        assert str(copy.state) == ("pending" if filters else "dead")
+        if not filters:
+            queue.retry(ACME, copy.job_id)
+        run_due(queue, tasks, scope=ACME)
+        assert str(queue.get(ACME, copy.job_id).state) == "completed"
+    assert sorted(calls) == sorted(["charge", "pack", "label", "ship", failing])
+
+
+@pytest.mark.parametrize("filters", [[], ["--state", "pending"]], ids=["all", "pending"])
+def test_completed_workflow_leaves_only_its_unfinished_jobs_to_run(telha, open_queue, load, target, filters):
+    calls = Calls()
+    work = task("work", codec=JSON, keeps_result=True)(lambda job, name: calls(name))
+
+    def order(flow):
+        flow.defer("close", child(work, "close"))
+        flow.start("mail", child(work, "mail"))
+        flow.wait("approved")
+        flow.step("charge", calls, "charge")
+
+    with open_queue() as queue:
+        run = Run(queue, order)
+        run.signal("approved", True)
+        run_due(queue, [workflow_task(order), *CONTROL_TASKS], scope=ACME)
+    assert calls == ["charge"]
+    load(telha("jobs", "export", *filters).stdout, *target[0])
+    with target[1]() as queue:
+        run_due(queue, [workflow_task(order), work, *CONTROL_TASKS], scope=ACME)
+        assert {str(job.state) for job in queue.list(ACME)} == {"completed"}
+    assert sorted(calls) == ["charge", "close", "mail"]
+
+
+def test_child_keeps_its_completed_dependency(telha, open_queue, load, target):
+    with open_queue() as queue:
+        part = queue.enqueue(ACME, "part")
+        queue.complete(queue.lease_next(ACME, worker_id="w"), result=b"20")
+        Run(queue, lambda flow: flow.gather("all", [JobSpec("total", depends_on=[part.job_id])])).run()
+    load(telha("jobs", "export", "--state", "pending").stdout, *target[0])
+    with target[1]() as queue:
+        (total,), (copy,) = queue.list(ACME, kinds="total"), queue.list(ACME, kinds="part")
+        assert (total.depends_on, total.is_held, copy.result) == ((copy.job_id,), False, b"20")
+
+
+def test_workflow_is_not_exported_without_its_steps(telha, open_queue):
+    with open_queue() as queue:
+        outside = queue.enqueue(ACME, "outside")
+        Run(queue, lambda flow: flow.gather("all", [JobSpec("pay", depends_on=[outside.job_id])])).run()
+    result = telha("jobs", "export", "--kind", "flow")
+    assert (result.exit_code, result.stdout) == (exits.STORAGE, "")
+    assert "was not exported: its copy would repeat its steps" in result.stderr
 
 
 def test_restored_workflow_enqueues_its_own_jobs(telha, open_queue, load, tmp_path):
@@ -204,7 +281,7 @@ def test_restored_workflow_enqueues_its_own_jobs(telha, open_queue, load, tmp_pa
         run.run(tasks=[payroll.team])
         run.signal("approved", True)
     telha("restore", str(tmp_path / "snapshot"), str(tmp_path / "new"))
-    lines = telha("jobs", "export", "--kind", "pay", "--kind", "te").stdout
+    lines = telha("jobs", "export", "--kind", "pay", "--kind", "team", "--kind", "telha.").stdout
     assert load(lines)["existed"] == 4  # the original workflow knows them
     assert load(lines, "--path", str(tmp_path / "new"))["refused"] == 4
     with Queue.open(tmp_path / "new") as queue:
@@ -224,7 +301,7 @@ def test_jobs_of_an_ended_workflow_are_imported_except_losers(telha, open_queue,
         run.run(tasks=[])
     assert "0 retried, 1 skipped because their workflows" in telha("jobs", "retry", "--all").stdout
     report = load(telha("jobs", "export", "--kind", "pay").stdout, "--path", str(tmp_path / "new"), "--create")
-    assert (report["created"], report["refused"]) == (1, 1)
+    assert (report["created"], report["completed"], report["refused"]) == (2, 1, 1)  # the refund's workflow too
 
 
 @pytest.mark.parametrize("from_step", [None, 1])

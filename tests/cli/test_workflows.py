@@ -40,6 +40,17 @@ def words(result) -> str:
     return " ".join(result.stdout.split())
 
 
+def test_counts_of_a_step_without_children_point_to_the_steps(telha, queue, clock):
+    run = Ingest(queue, clock).run(has_children=False)
+    counted = telha("jobs", "counts", run.job_id, "--step", "embed")
+    assert "3 in total" in words(counted)
+    assert counted.stderr == ""
+    misspelled = telha("jobs", "counts", run.job_id, "--step", "embde")
+    assert "0 in total" in words(misspelled)
+    assert "has no children in step 'embde'" in misspelled.stderr
+    assert f"telha jobs show {run.job_id}" in misspelled.stderr
+
+
 def test_inspect_signal_and_retry(telha, queue, clock):
     run = Ingest(queue, clock).run(has_children=False)
     child = queue.fail(queue.lease_next(ACME, "embed", worker_id="w"), "blank", retryable=False)
@@ -79,7 +90,6 @@ def test_ordinary_job_gains_no_field(telha, queue):
     assert "waiting until it is due" in words(telha("jobs", "show", job.job_id))
 
 
-@pytest.mark.matrix
 def test_hints_lead_to_other_steps_and_children(telha, queue, clock):
     def follow(result, label):
         [hint] = [line for line in result.stderr.splitlines() if line.startswith(label)]
@@ -95,7 +105,6 @@ def test_hints_lead_to_other_steps_and_children(telha, queue, clock):
     assert "2 pending at positions 200 to 201 of 202" in words(follow(first, "later children"))
 
 
-@pytest.mark.matrix
 def test_texts_are_escaped(telha, queue):
     shown = words(telha("jobs", "show", hostile_workflow(queue).job_id))
     assert shown.isprintable()
@@ -103,7 +112,6 @@ def test_texts_are_escaped(telha, queue):
     assert "2 unreadable" in shown
 
 
-@pytest.mark.matrix
 def test_invalid_requests(telha, queue, clock):
     job_id = Ingest(queue, clock).finish().job_id
     for args, message in [
@@ -125,7 +133,6 @@ def test_invalid_requests(telha, queue, clock):
     assert queue.get(ACME, job_id).state is JobState.DEAD
 
 
-@pytest.mark.matrix
 def test_tokens(telha, queue, clock, path, monkeypatch):
     run = Ingest(queue, clock).run()
 
@@ -147,7 +154,6 @@ def test_tokens(telha, queue, clock, path, monkeypatch):
     assert run.job.events[-1].detail == "by operator"
 
 
-@pytest.mark.matrix
 def test_directory_without_a_server(telha, open_queue, clock):
     with open_queue() as queue:
         run = Ingest(queue, clock)
@@ -158,7 +164,6 @@ def test_directory_without_a_server(telha, open_queue, clock):
     assert [child["position"] for child in children["items"]] == [2, 0, 1]
 
 
-@pytest.mark.matrix
 def test_postgres(telha, postgres_url, clock, monkeypatch):
     monkeypatch.setenv("TELHA_SERVER", postgres_url)
     with connect(postgres_url, create=True) as queue:
@@ -218,6 +223,7 @@ def test_model_text_stays_text(telha, queue, monkeypatch, on_terminal):
     assert r"result: <b>\x1b[2J\ud800\u202e" in shown
 
 
+@pytest.mark.quick
 def test_frames_of_libraries_are_folded(telha, queue):
     job = store_agent(queue, error='No\n  File "shop.py", line 1\n  File "/lib/site-packages/httpx/a.py", line 2')
     result = telha("jobs", "show", job.job_id)
