@@ -82,10 +82,10 @@ PARALLEL := --numprocesses=3 --dist=worksteal
 test: build .venv/.browser ## Run the quick test suite: make test [ARGS="tests/unit -k keys"]
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql || true # without it, the PostgreSQL tests are skipped
 	@$(SYSTEM) $(TELHA_ROCKSDB) promtool || true # likewise for the tests of the alert rules
-	@$(TEST_SETUP) $(PY) -m pytest $(or $(ARGS),--quick $(PARALLEL)); status=$$?; \
+	@$(TEST_SETUP) $(PY) -m pytest $(or $(ARGS),-m quick $(PARALLEL)); status=$$?; \
 	echo "telha-queue: the tests took $$((SECONDS / 60)) min $$((SECONDS % 60)) s" >&2; \
 	if $(if $(ARGS),false,[ $$SECONDS -gt $(TEST_BUDGET_SECS) ]); then \
-		echo "telha-queue: warning: the quick suite should take at most $(TEST_BUDGET_SECS) s; see CONTRIBUTING.md" >&2; \
+		echo "telha-queue: warning: the quick suite should take at most $(TEST_BUDGET_SECS) s; see tests/README.md" >&2; \
 	fi; \
 	exit $$status
 
@@ -168,7 +168,7 @@ bytecode: .venv/.made
 	@$(PY) -m compileall -q telha_queue bench
 
 # These targets share one recipe. Each lists its own prerequisites below, in the order in which they must run.
-BENCHMARKS := $(addprefix bench-,peers tasks batching features workflows output reaction postgres fleet web celery \
+BENCHMARKS := $(addprefix bench-,trees peers tasks batching features workflows output reaction postgres fleet web celery \
 	limits dashboard options)
 .PHONY: $(BENCHMARKS) bench bench-check bench-pytest
 $(BENCHMARKS):
@@ -186,6 +186,7 @@ bench-fleet: build postgresql ## Measure what 2, 8 and 24 workers cost PostgreSQ
 bench-web: rocksdb build .venv/.peers postgresql peer-servers ## Compare a web server's calls with taskiq and pgqueuer (3 minutes): make bench-web [ARGS=--quick]
 bench-celery: rocksdb build .venv/.peers peer-servers ## Compare with Celery on Redis (4 minutes): make bench-celery [ARGS=--quick]
 bench-limits: rocksdb build postgresql ## Benchmark leases under limits on both engines (6 minutes): make bench-limits [ARGS=--quick]
+bench-trees: rocksdb build postgresql ## Inspect workflows of 1,000 and 100,000 children (5 minutes): make bench-trees [ARGS=--quick]
 bench-dashboard: rocksdb build postgresql ## Benchmark the dashboard with a million jobs (6 minutes): make bench-dashboard [ARGS=--quick]
 bench-options: rocksdb build ## Compare RocksDB options (5 minutes)
 $(BENCHMARKS) bench: bytecode

@@ -27,7 +27,6 @@ from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.testing import ManualClock
 from tests import parts, selection, staggered_imports
-from tests.costs import CostRecorder, read_costs
 from tests.owners import shared_path as shared_path
 from tests.polling import TIMEOUT_SECS
 from tests.postgres.fixtures import make_postgres_url, pgbouncer, postgres, postgres_schema, postgres_url  # noqa: F401
@@ -101,6 +100,8 @@ if signal.getsignal(signal.SIGHUP) is signal.SIG_IGN:
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 # Parallel workers collect tests independently and must agree on the order, including set iteration order.
 os.environ.setdefault("PYTHONHASHSEED", str(SEED))
+# Most tests that start a server are not about access. tests/server/test_sign_in.py covers the default.
+os.environ["TELHA_ANONYMOUS"] = "1"
 if sys.platform == "darwin":  # its default directory is too deep for sockets, and it allows only 256 descriptors
     os.environ["TMPDIR"] = tempfile.tempdir = os.path.realpath("/tmp")
     _, _hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
@@ -130,6 +131,7 @@ SMOKE_TEST_FILES = {
     "pgbouncer": ("test_batches.py", "test_blocking_lease.py", "test_changes.py", "test_transactions.py"),
 }
 """Engines that differ from another only in transport run just these files, unless TELHA_ENGINES is set."""
+QUICK_ON_EVERY_ENGINE = ("test_batches.py", "test_fencing.py")
 
 SLOWDOWN = {"shared": 4, "served": 12, "tls": 12, "async": 24, "postgres": 24, "pgbouncer": 24, "async_postgres": 24}
 """Divisor for the iteration counts of long tests on slow engines; `make torture` makes up the coverage."""
@@ -203,8 +205,6 @@ def tmpfs_path() -> Iterator[Path]:
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     """Add the options that `make test`, `make test-part` and `make test-recent` use."""
-    parser.addoption("--quick", action="store_true", help="omit long tests and repeated combinations")
-    parser.addoption("--record-costs", action="store_true", help="omit no test for its cost; update tests/costs.json")
     parser.addoption("--part", choices=parts.DIRECTORIES, help="run only the tests of one part of the project")
     parser.addoption("--shard", type=int, nargs=2, metavar=("K", "N"), help="run only shard K, modulo N, of N shards")
     parser.addoption("--stop-at", type=int, help="skip the tests that have not started by this Unix time")
@@ -212,12 +212,10 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_configure(config: pytest.Config) -> None:
-    """Register the markers and plugins. With `--quick`, shorten random tests and put `tmp_path` on tmpfs too."""
-    config.addinivalue_line("markers", selection.MARKER)
+    """Register the markers and plugins. With `-m quick`, shorten random tests and put `tmp_path` on tmpfs too."""
+    config.addinivalue_line("markers", "quick: part of the suite that `make test` runs")
     config.addinivalue_line("markers", LINUX_MARKER)
-    selection.is_quick = config.getoption("quick")
-    if config.getoption("record_costs"):
-        config.pluginmanager.register(CostRecorder())
+    selection.is_quick = config.option.markexpr == "quick"
     if selection.is_quick and hasattr(config, "workerinput"):
         config.pluginmanager.register(staggered_imports)
     if selection.is_quick:
@@ -246,11 +244,8 @@ def pytest_itemcollected(item: pytest.Item) -> None:
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Deselect the tests that `--quick`, `--part` and `--shard` omit."""
-    selected = selection.quick_tests(items) if selection.is_quick else set(items)
-    is_whole_suite = config.args_source is not pytest.Config.ArgsSource.ARGS  # only that has a time limit
-    if selection.is_quick and is_whole_suite and not config.getoption("record_costs"):
-        selected = selection.affordable_tests(selected, read_costs())
+    """Deselect the tests that `--part` and `--shard` omit."""
+    selected = set(items)
     if part := config.getoption("part"):
         selected = {item for item in selected if parts.part_of(item) == part}
     if shard := config.getoption("shard"):
@@ -309,18 +304,25 @@ def pytest_runtest_setup(item: pytest.Item) -> Generator[None, None, None]:
     return (yield from pytest_runtest_call())
 
 
+def engines_for(path: Path) -> list[str]:
+    """Return the engines on which the tests of a file run."""
+    if "TELHA_ENGINES" in os.environ:
+        return SELECTED_ENGINES
+    is_conformance = path.parent.name in parts.CONFORMANCE
+    if selection.is_quick:
+        if is_conformance and path.name in QUICK_ON_EVERY_ENGINE:
+            return SELECTED_ENGINES
+        return ["memory", "rocks"] if is_conformance else ["memory"]
+    variants = [name for name, files in SMOKE_TEST_FILES.items() if path.name in files]
+    if path.parent.name == "engine":
+        variants.append("async_postgres")
+    return SELECTED_ENGINES + variants
+
+
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     """Parametrize a test over the engines that apply to it."""
     if "engines" in metafunc.fixturenames:
-        path = metafunc.definition.path
-        variants = [name for name, files in SMOKE_TEST_FILES.items() if path.name in files]
-        if path.parent.name == "engine":
-            variants.append("async_postgres")
-        metafunc.parametrize(
-            "engines",
-            SELECTED_ENGINES if "TELHA_ENGINES" in os.environ else SELECTED_ENGINES + variants,
-            indirect=True,
-        )
+        metafunc.parametrize("engines", engines_for(metafunc.definition.path), indirect=True)
 
 
 @pytest.fixture

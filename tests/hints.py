@@ -1,9 +1,8 @@
 """Helpers for tests in which only a hint can end a wait."""
 
 from telha_queue import output
-from telha_queue.engines.optional import has_database
 from telha_queue.facade.hints import hints_of
-from telha_queue.worker import output_writer
+from telha_queue.tasks import output_writer
 from tests.polling import wait_until
 
 NEVER_SECS = 600
@@ -18,7 +17,7 @@ def stop_timers(replace=setattr):
 
 def listening(queue):
     """Return a queue once it receives notifications. PostgreSQL drops the earlier ones."""
-    if has_database(engine := queue._engine):
+    if (engine := queue._engine).capabilities.has_database:
         engine.database.notifications.listen()
         wait_until(lambda: engine.database.notifications._listener)
     return queue

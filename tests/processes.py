@@ -25,17 +25,6 @@ def children_of(parent: int) -> list[int]:
     return [pid for pid, text in _read_all("stat") if int(text.rpartition(")")[2].split()[1]) == parent]
 
 
-def descendants_cpu_secs() -> float:
-    """Return the CPU time of this process's descendants, both running and reaped. Requires /proc."""
-    stats = {pid: text.rpartition(")")[2].split() for pid, text in _read_all("stat")}
-    tree = [os.getpid()]
-    for parent in tree:
-        tree.extend(pid for pid, fields in stats.items() if int(fields[1]) == parent)
-    ticks = sum(int(field) for pid in tree[1:] for field in stats[pid][11:15])  # utime, stime, cutime and cstime
-    times = os.times()
-    return ticks / os.sysconf("SC_CLK_TCK") + times.children_user + times.children_system
-
-
 def has_exited(pid: int) -> bool:
     """Return whether all threads of a process have ended. It need not have been reaped."""
     if not HAS_PROC:

@@ -163,5 +163,6 @@ _FIELDS: dict[str, Callable[[Any], bool]] = {
     "has_dependents": _is_optional(_is_time),
     "group": _is_optional(lambda value: type(value) is str and 0 < len(value.encode()) <= MAX_GROUP_BYTES),
     "cost": _is_optional(lambda value: type(value) is int and 0 <= value <= MAX_COST),
+    "replaced_by": _is_optional(lambda value: type(value) is str),
 }
 _EVENTS_INDEX = RecordFields._fields.index("events")

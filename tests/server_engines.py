@@ -41,6 +41,8 @@ SYSTEM_CLOCK_TOLERANCE_US = 3600 * 1_000_000
 class MultiQueueSessionFactory:
     """Replaces `SessionFactory`: each token selects a queue and grants owner access to it."""
 
+    failure = None
+
     def __init__(self) -> None:
         self._queues: dict[str, tuple[Queue, WakeupQueue]] = {}
         self._numbers = count()
@@ -125,7 +127,6 @@ def _with_clock_sync(name: str, parameter: str = "now_us") -> Any:
 for _name, _method in inspect.getmembers(Engine, inspect.isfunction):
     if "now_us" in inspect.signature(_method).parameters and _name != "next_due_us":
         setattr(ServedEngine, _name, _with_clock_sync(_name))
-ServedEngine.throttle = _with_clock_sync("throttle")  # type: ignore[method-assign]
 ServedEngine.list = _with_clock_sync("list", "ready_at_us")  # type: ignore[method-assign]
 
 

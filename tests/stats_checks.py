@@ -7,14 +7,25 @@ from collections.abc import Callable
 from typing import Any
 from uuid import UUID
 
-from telha_queue import JobRecord, JobState, Queue, Scope
+from telha_queue import Exact, JobRecord, JobState, Queue, Scope
 from telha_queue.engines.rules.budgets import Level, level_of
+from telha_queue.job import Prefix
 
 ZERO_COUNTS = dict.fromkeys(JobState, 0)
 
 
+def as_prefixes(kinds: Any) -> list[str] | None:
+    """Make a listing read a filter as leases and counts do."""
+    if kinds is None:
+        return None
+    return [
+        kind if isinstance(kind, Exact) else Prefix(kind) for kind in ([kinds] if isinstance(kinds, str) else kinds)
+    ]
+
+
 def all_jobs(queue: Queue, scope: Scope | None = None, kinds: Any = None) -> list[JobRecord]:
-    """List every matching job, following pagination."""
+    """List every job that a lease with this filter would match, following pagination."""
+    kinds = as_prefixes(kinds)
     result: list[JobRecord] = []
     while page := queue.list(scope, kinds=kinds, limit=1000, after=result[-1] if result else None):
         result += page

@@ -100,7 +100,7 @@ jobs:
       - uses: actions/checkout@v5
       - run: pip install --editable '.[postgres,server]' pytest pytest-timeout hypothesis trustme
       - run: python -m scripts.platforms.with_postgres python tests/platforms/smoke.py --server /tmp/jobs
-      - run: python -m pytest --quick tests/engine tests/rocks/test_{fork,exit}.py
+      - run: python -m pytest -m quick tests/engine tests/rocks/test_{fork,exit}.py
 
   windows:
     runs-on: windows-2025

@@ -8,8 +8,8 @@ TELHA_ROCKSDB=system build_wheel
 install_wheel build/portable/raw/*.whl --no-deps
 installed python tests/platforms/smoke.py "$work/jobs"
 if [ $# = 0 ]; then
-    installed python -m pytest -q tests/shared/test_election.py -k long_path # --quick omits it
-    set -- --quick --numprocesses=2 tests/rocks/test_{directory_identity,exit,fork,paths}.py \
+    installed python -m pytest -q tests/shared/test_election.py -k long_path # not a quick test
+    set -- -m quick --numprocesses=2 tests/rocks/test_{directory_identity,exit,fork,paths}.py \
         tests/shared/test_{open,take_over}.py
 fi
 installed python -m pytest -q "$@"

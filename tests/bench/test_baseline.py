@@ -33,7 +33,6 @@ def run_queue(path: Path) -> tuple[int, int, int]:
 
 @pytest.mark.parametrize("order", ["phases", "cycle"])
 @pytest.mark.parametrize("batch", [1, 3])
-@pytest.mark.matrix
 def test_baseline_writes_same_rows_as_queue(tmpfs_path, order, batch):
     with Queue.open(tmpfs_path / "empty", CONFIG):
         pass
@@ -52,7 +51,6 @@ def test_baseline_writes_same_rows_as_queue(tmpfs_path, order, batch):
 
 
 @pytest.mark.parametrize("batch", [1, 3])
-@pytest.mark.matrix
 def test_baseline_keeps_backlog_pending(tmpfs_path, batch):
     baseline.run(tmpfs_path / "baseline", JOBS, (10, 20, 30), batch=batch, order="cycle", backlog=4)
     rows = baseline.rows(tmpfs_path / "baseline")

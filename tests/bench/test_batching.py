@@ -22,7 +22,6 @@ from bench.turns import take_turns
 OPTIONS = Options(True, Path("/tmp"))  # short enough for a socket's path
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("case", "name"), [(case, name) for case, names in comparison.BACKLOGS.items() for name in names], ids=str
 )
@@ -37,6 +36,7 @@ def test_system_runs_every_task(case, name, request, require_redis):
     assert all(figures[each] > 0 for each in WORKLOADS[case.workload].figures if each != BULK or not system.is_peer)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("runs", "message"), [([0, 2], "1 did not run"), ([0, 1, 1, 2], "and 2 ran once")])
 def test_lost_or_repeated_task_is_an_error(tmp_path, runs, message):
     ledger = Ledger.create(tmp_path / "ledger", 3)
@@ -54,7 +54,6 @@ def test_documents_are_fixed_and_compress_like_english():
         assert 0.33 < len(zlib.compress(text.encode())) / len(text) < 0.45
 
 
-@pytest.mark.matrix
 def test_memory_growth_includes_a_large_payload():
     growth = memory.run(OPTIONS)
     assert min(growth["1 MiB"][setting] - small for setting, small in growth["small"].items()) > 2**19
@@ -67,12 +66,14 @@ def test_checkout_does_not_hide_an_installed_package(tmp_path, monkeypatch):
     assert {Path(entry).resolve() for entry in before_standard_library} == {tmp_path.resolve()}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("secs", "is_equal"), [(0.6, False), (0.9, True), (1.1, True), (1.6, False)])
 def test_unequal_interpreters_are_refused(secs, is_equal):
     with nullcontext() if is_equal else pytest.raises(PeerFailed, match="equally optimized"):
         comparison.check_interpreters({"ours": {"secs": 1}, "peers": {"secs": secs}})
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("limit_secs", "order"), [(-1, "abc"), (math.inf, "abcbcacab")])
 def test_order_rotates_and_time_limit_skips_only_whole_rounds(limit_secs, order):
     turns = []

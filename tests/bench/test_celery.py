@@ -12,7 +12,6 @@ from bench.load import Options
 from bench.report import format_line
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("case", [Case("small", "os"), Case("small with results", "sync")], ids=str)
 @pytest.mark.parametrize("name", celery.BROKERS)
 def test_system_runs_every_task(name, case, require_redis, monkeypatch):
@@ -22,6 +21,7 @@ def test_system_runs_every_task(name, case, require_redis, monkeypatch):
     assert measure(celery.BROKERS[name], case, 20, Options(True, Path("/tmp")))["drain"] > 0
 
 
+@pytest.mark.quick
 def test_result_is_ratio_of_medians(monkeypatch, tmp_path):
     rates = {True: [200, 800, 300], False: [100, 200, 600]}
     monkeypatch.setattr(celery, "CASES", {Case("small with results", "os"): celery.BROKERS})

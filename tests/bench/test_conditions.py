@@ -10,6 +10,8 @@ import pytest
 from bench import conditions
 from bench.render.text import BUSY
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("cores", "is_busy"),

@@ -15,7 +15,6 @@ pytest.importorskip("psycopg")
 from bench.features.__main__ import compare_slots, measure
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("engine", "name"), [*(("directory", name) for name in CASES), ("postgres", "gather"), ("server", "steps")]
 )
@@ -23,6 +22,7 @@ def test_backlog_drains(engine, name):
     measure(engine, name, Options(True, Path(tempfile.gettempdir())))  # raises if the workers stall
 
 
+@pytest.mark.quick
 def test_slots_are_compared_with_the_first_number(monkeypatch, capsys, tmp_path):
     monkeypatch.setattr("bench.features.__main__.measure", lambda engine, name, options, slots: 1000 + 10 * slots)
     monkeypatch.setattr("bench.conditions.other_load", lambda: 0)

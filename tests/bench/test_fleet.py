@@ -12,7 +12,6 @@ pytest.importorskip("psycopg")
 from bench.fleet.__main__ import measure
 
 
-@pytest.mark.matrix
 def test_both_loads_run_through_the_delay():
     fleet = measure(2, Options(True, Path(tempfile.gettempdir())))  # the server's user cannot enter tmp_path
     assert fleet["round_trip_ms"] >= 1

@@ -9,6 +9,8 @@ from bench.limits.scenarios import SCENARIOS
 from telha_queue import JobState
 from telha_queue.testing import ManualClock, memory_queue
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("name", "pending", "leased", "ready"),

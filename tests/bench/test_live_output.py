@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import pytest
-
 from bench.load import Options
 
 
-@pytest.mark.matrix
 def test_readers_share_threads_and_connections(postgres_url, tmp_path):
     from bench.output.__main__ import run  # needs psycopg
 

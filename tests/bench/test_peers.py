@@ -18,6 +18,8 @@ from bench.peers.server import accepts, running
 from bench.peers.smoke import smoke
 from bench.turns import rotated
 
+pytestmark = pytest.mark.quick
+
 WORKLOAD = Workload(Durability.OS, 1, 1)
 
 

@@ -22,13 +22,13 @@ throughput.jobs_per_sec(ListPeer("loses"), Workload("os", 5, 2), Path(sys.argv[1
 """
 
 
-@pytest.mark.matrix
 def test_lost_jobs_invalidate_a_measurement(tmp_path):
     command = [sys.executable, "-c", LOSES_JOBS, tmp_path]
     result = subprocess.run(command, cwd=Path(__file__).parents[2], capture_output=True, text=True, check=False)
     assert "PeerFailed: enqueued 20 jobs, completed 16, but 0 left" in result.stderr
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("batch", [1, 5])
 def test_combining_client_makes_one_call_per_turn_and_counts_only_completed_jobs(batch):
     with memory_queue() as queue:

@@ -1,13 +1,10 @@
 """Tests for the benchmark of crashes and cancellations."""
 
-import pytest
-
 from bench.load import Options
 from bench.reaction.__main__ import DIRECTORY, deployed, measure, measure_busy
 from telha_queue import JobState
 
 
-@pytest.mark.matrix
 def test_round_crashes_and_then_cancels_one_job(tmp_path):
     with deployed(DIRECTORY, Options(True, tmp_path)) as waiter:
         waiter.app.queue.configure(backoff_base_secs=1)
@@ -17,7 +14,6 @@ def test_round_crashes_and_then_cancels_one_job(tmp_path):
     assert result["rerun_secs"] >= 1
 
 
-@pytest.mark.matrix
 def test_busy_round_waits_for_the_jobs_of_the_killed_worker(tmp_path):
     with deployed(DIRECTORY, Options(True, tmp_path)) as waiter:
         queue = waiter.app.queue

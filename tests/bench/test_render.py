@@ -40,7 +40,7 @@ PEERS_RUN = {"run": RUN, "repeats": 1, "secs": 1, "omissions": {}}
 @pytest.fixture
 def results(tmp_path, monkeypatch):
     """Redirect publishing to copies of the results and the pages."""
-    for name in ("README", "PAGE", "COSTS"):
+    for name in ("README", "PAGE"):
         monkeypatch.setattr(published, name, Path(shutil.copy(getattr(published, name), tmp_path)))
     monkeypatch.setattr(published, "RESULTS", shutil.copytree(published.RESULTS, tmp_path.resolve() / "results"))
     return published.RESULTS
@@ -54,11 +54,13 @@ def publish(name, rows, part="all", run=RUN):
     return report.conclude(name, {part: rows}, run, publishes=True, quick=False)
 
 
+@pytest.mark.quick
 def test_pages_are_up_to_date():
     for page, text in pages.render().items():
         assert page.read_text() == text, "run python -m bench render"
 
 
+@pytest.mark.quick
 def test_readme_and_reference_show_the_same_figures():
     reference = {row[overview.UNITS]: row for row in table(published.PAGE.read_text(), overview.UNITS)}
     for row in table(published.README.read_text(), overview.UNITS):
@@ -68,6 +70,7 @@ def test_readme_and_reference_show_the_same_figures():
         assert figure == reference[quantity][store], f"{store}: {quantity}"
 
 
+@pytest.mark.quick
 def test_ratio_and_mark_follow_the_figures_shown(results):
     rates = {"a": [1127, 1086, 662], "b": [909, 909, 909]}  # the median of the ratios to "a" is above 1
     publish("web", [advantage("work", peer, [1336, 814, 908], each) for peer, each in rates.items()])
@@ -124,8 +127,8 @@ def test_feature_costs_are_ratios_of_medians(results):
     }
     report.publish("features", {"rates": rates, "run": RUN})
     assert "| small tasks in the `production` case | 700 | 9 |" in words(published.PAGE)
-    assert "an empty task | 1.00 | 1.00 |" in words(published.COSTS)
-    assert "| 0.15 | 0.05 | not measured |" in words(published.COSTS)
+    assert "an empty task | 1.00 | 1.00 |" in words(published.PAGE)
+    assert "| 0.15 | 0.05 | not measured |" in words(published.PAGE)
 
 
 def test_shared_mode_marks_losses(results):

@@ -4,8 +4,12 @@ from __future__ import annotations
 
 from collections import Counter
 
+import pytest
+
 from bench import sustained
 from bench.load import PairedTimings, latency
+
+pytestmark = pytest.mark.quick
 
 
 def test_latency_percentiles():

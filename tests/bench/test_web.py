@@ -15,6 +15,7 @@ from bench.web.systems import DIRECTORY, PGQUEUER, POSTGRES, TASKIQ
 from tests.postgres.programs import bin_directory
 
 
+@pytest.mark.quick
 def test_ratios_favor_high_rates_and_low_latencies():
     values = {DIRECTORY: 12, POSTGRES: 4, TASKIQ: 2, PGQUEUER: 1}
     rounds = {system: [dict.fromkeys(comparison.COMPARISONS, value)] for system, value in values.items()}
@@ -24,6 +25,7 @@ def test_ratios_favor_high_rates_and_low_latencies():
     assert rows["FastAPI at 500 requests/s, p99, PostgreSQL"] == (0.25, "pgqueuer")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("workload", "message"), [("coroutines", "32 calls stored 0"), ("results", "wrong result")])
 def test_lost_job_or_wrong_result_is_an_error(workload, message):
     app = AsyncMock(count_waiting=AsyncMock(return_value=0))
@@ -31,7 +33,6 @@ def test_lost_job_or_wrong_result_is_an_error(workload, message):
         asyncio.run(callers.measure(app, 0, [workload]))
 
 
-@pytest.mark.matrix
 @pytest.mark.timeout(300)
 def test_quick_run_measures_every_row(require_redis):
     require_redis()

@@ -40,12 +40,14 @@ def measure(engine, name):
     return systems.measure(engine, name, WORKLOADS, QUICK, PEERS_PYTHON)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("workload", workloads.BY_NAME)
 def test_wrong_result_fails_the_run(workload):
     with pytest.raises(PeerFailed, match="wrong result"):
         workloads.BY_NAME[workload](Mock(Client), workloads.QUICK)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("name", "body", "function"), [("agent", bodies.agent, bodies.think), ("chat", bodies.chat, bodies.reply)]
 )
@@ -61,6 +63,7 @@ def test_step_rate_omits_the_sleeps(name, body, function, monkeypatch):
     assert workloads.BY_NAME[name](client, workloads.QUICK) == pytest.approx(1000)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("workload", ["idle_latency", "idle_signal"])
 def test_idle_samples_meet_each_phase_of_a_poll_and_omit_their_pauses(workload, monkeypatch):
     def wait_for_poll(result):
@@ -145,7 +148,6 @@ def test_missing_peer_is_skipped(needs, monkeypatch, capsys):
     assert "lacks absent;" in capsys.readouterr().err
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("engine", "name"), [(engine, name) for name, system in systems.SYSTEMS.items() for engine in system.stores]
 )
@@ -155,7 +157,6 @@ def test_system_runs_its_workloads(engine, name, request):
     assert tuple(measure(engine, name)) == systems.SYSTEMS[name].workloads
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("engine", "name"), [(engine, name) for name, system in delays.COMPARED.items() for engine in system.stores]
 )
@@ -167,20 +168,17 @@ def test_system_has_delays(engine, name, request):
     assert tuple(delays.measure(engine, name, QUICK, PEERS_PYTHON)) == ("latency", "signal")
 
 
-@pytest.mark.matrix
 def test_first_word_follows_the_next_line():
     figures = first_word.measure(DIRECTORY, QUICK)
     assert [*figures] == ["suspended", "lingering"]
     assert all(0 < each["line"] < each["word"] for each in figures.values())
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(("module", "rows"), [(sleeping, 5), (gather, 1), (resumption, 4)])
 def test_benchmark_runs(module, rows):
     assert len([*module.run(QUICK, DIRECTORY)]) == rows
 
 
-@pytest.mark.matrix
 @pytest.mark.usefixtures("postgres")
 @pytest.mark.parametrize("name", ["dbos", "absurd"])
 def test_peer_without_fsync_is_rejected(name, monkeypatch):

@@ -21,9 +21,9 @@ EXTRAS = {
     "engines/postgres/": "postgres",
     "postgres/": "postgres",
     "copying/postgres": "postgres",
-    "worker/typed": "typed",
-    "worker/codecs/typed": "typed",
-    "worker/monitoring/tracing": "otel",
+    "worker/django_connections": "django",
+    "tasks/codecs/typed": "typed",
+    "tasks/tracing": "otel",
     "workflows/failures": "typed",
     "workflows/values": "typed",
 }

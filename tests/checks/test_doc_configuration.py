@@ -12,8 +12,10 @@ from telha_queue import errors
 from telha_queue.config import DURABILITIES, SETTING_NAMES, QueueConfig
 from tests.checks.pages import page, quoted, table
 
+pytestmark = pytest.mark.quick
+
 CONFIGURATION = page("docs/reference/configuration.md")
-OPERATING = page("docs/guides/operating.md")
+DEPLOYMENT = page("docs/guides/deployment.md")
 
 
 def number(cell: str) -> float:
@@ -36,7 +38,7 @@ def test_settings_match_queue_config() -> None:
 
 
 def test_all_durability_modes_are_documented() -> None:
-    assert tuple(quoted(row["`durability`"])[0] for row in table(OPERATING, "`durability`")) == DURABILITIES
+    assert tuple(quoted(row["`durability`"])[0] for row in table(DEPLOYMENT, "`durability`")) == DURABILITIES
 
 
 @pytest.mark.parametrize("row", table(CONFIGURATION, "item"), ids=lambda row: row["constant"].strip("`"))

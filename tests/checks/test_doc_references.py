@@ -10,8 +10,9 @@ import pytest
 from telha_queue import errors, workflows
 from telha_queue.config import QueueConfig
 from telha_queue.facade import arguments
-from telha_queue.facade.aliases import MOVED_MODULES
 from tests.checks.pages import ROOT, SUFFIXES, page, quoted, table
+
+pytestmark = pytest.mark.quick
 
 PATTERNS = ("*.md", "docs/**/*.md", "ext/**/*.md", "demo/*.md", "bench/**/*.md", "tests/torture/*.md")
 PAGES = sorted(path for pattern in PATTERNS for path in ROOT.glob(pattern))
@@ -68,7 +69,7 @@ def test_targets_settings_and_errors_exist(path: Path) -> None:
 
 @each_page
 def test_no_internal_import_path_is_named(path: Path) -> None:
-    internal = {"_internal", "engines", "facade", "model", *MOVED_MODULES}
+    internal = {"_internal", "engines", "facade", "model"}
     names = re.findall(r"\btelha_queue\.([\w.]+)", path.read_text())
     assert [name for name in names if name.split(".")[0] in internal or re.search(r"\._[^_]", name)] == []
 

@@ -26,7 +26,7 @@ Steps = list[tuple[RecordFields, Command, RecordFields | Rejection]]
 def explore(policy: Policy) -> Iterator[tuple[RecordFields, Command, RecordFields | Rejection]]:
     """Yield (record, command, result) for every class of reachable record and every class of command."""
     fresh = RecordFields(bytes(16), "x", b"", 128, 1, JobState.PENDING, max_attempts=2)
-    changes: tuple[dict[str, int], ...] = ({}, {"not_before": START_US + 1}, {"expires_at": START_US + 10**12})
+    changes = ({}, {"not_before": START_US + 1}, {"expires_at": START_US + 10**12}, {"replaced_by": "newer"})
     blocked = [
         set_waits_for(fresh._replace(dependency_policy=choice, expires_at=START_US + 10**12), bytes(32), START_US + 1)
         for choice in POLICIES.values()
@@ -60,6 +60,9 @@ def explore(policy: Policy) -> Iterator[tuple[RecordFields, Command, RecordField
                         payload=b"newer", payload_bytes=5, headers=("a", "b"), cost=5,
                         waits_for=bytes(16) if choice and record.waits_for else None, is_dead=cause == Cause.CRASH,
                     )  # fmt: skip
+                    if operation is Operation.RECORD_OUTCOME:  # which reads a dead_reason from this field
+                        reason = (b"", b"cancelled", b"attempts")[[*Cause].index(cause) % 3]
+                        command = command._replace(continuation=reason, not_before=None if choice else START_US + 1)
                     for now_us in (START_US, max(due_times) + 1, max(*due_times, record.expires_at or 0) + 1):
                         after = step(record, command, now_us, policy)
                         yield record, command, after
@@ -86,7 +89,6 @@ def steps() -> Steps:
     return list(explore(Policy()))
 
 
-@pytest.mark.matrix
 def test_transition_table(steps: Steps) -> None:
     documented = set(TRANSITIONS)
     assert len(documented) == len(TRANSITIONS)
@@ -100,6 +102,7 @@ def test_transition_table(steps: Steps) -> None:
     assert documented == actual
 
 
+@pytest.mark.quick
 def test_diagram_matches_table() -> None:
     edges = re.findall(r"^    (\w+) --> (\w+): (.+)$", PAGE, re.MULTILINE)
     arrows = {
@@ -108,7 +111,6 @@ def test_diagram_matches_table() -> None:
     assert arrows == {(start, end, operation) for start, operation, end, _ in TRANSITIONS}
 
 
-@pytest.mark.matrix
 def test_rejection_table(steps: Steps) -> None:
     error_names = {Rejection.LEASE_CONFLICT: "LeaseConflict", Rejection.INVALID_TRANSITION: "InvalidTransition"}
     rows = table(PAGE, "operation")
@@ -123,7 +125,6 @@ def test_rejection_table(steps: Steps) -> None:
     assert documented == actual
 
 
-@pytest.mark.matrix
 def test_field_table(steps: Steps) -> None:
     rows = table(PAGE, "field")
     unset = {"priority": None, "payload": None} | RecordFields._field_defaults
@@ -149,6 +150,7 @@ def test_field_table(steps: Steps) -> None:
     assert changed_fields == documented_fields | {"state", "events"}
 
 
+@pytest.mark.quick
 def test_default_backoff_schedule() -> None:
     [row] = table(PAGE, "failed attempts")
     documented = {int(attempts): int(secs) for attempts, secs in row.items() if attempts.isdigit()}

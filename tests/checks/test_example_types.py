@@ -18,7 +18,6 @@ OPTIONS = {
 }
 
 
-@pytest.mark.matrix
 @pytest.mark.timeout(300)
 @pytest.mark.parametrize("checker", OPTIONS)
 def test_examples_pass(checker: str, tmp_path: Path) -> None:

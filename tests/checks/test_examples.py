@@ -18,8 +18,14 @@ from tests.checks.pages import ROOT, page
 EXAMPLE = re.compile(r"```python\n(.*?)```\n(?:\n```text\n(.*?)```)?", re.DOTALL)
 README = page("README.md")
 PAGES = {path: path.read_text() for path in sorted((ROOT / "docs").rglob("*.md"))}
+MAIN_GUIDES = ("agents", "getting-started", "tasks", "workflows", "server")
 EXAMPLES = [
-    pytest.param(program, output, id=f"{path.stem}-{number}")
+    pytest.param(
+        program,
+        output,
+        id=f"{path.stem}-{number}",
+        marks=[pytest.mark.quick] if number == 1 and path.stem in MAIN_GUIDES else [],
+    )
     for path, text in PAGES.items()
     for number, (program, output) in enumerate(EXAMPLE.findall(text), 1)
 ]
@@ -54,15 +60,13 @@ def database_url(postgres) -> Iterator[str]:
         yield url
 
 
+@pytest.mark.quick
 def test_all_examples_are_collected() -> None:
     assert len(EXAMPLES) == sum(text.count("```python") for text in PAGES.values()) > 0
     assert len(EXAMPLE.findall(README)) == README.count("```python") > 0
 
 
 @pytest.mark.parametrize(("program", "output"), EXAMPLES)
-@pytest.mark.matrix(
-    keep=["agents-1", "getting-started-1", "tasks-1", "workflows-1", "schedules-1", "server-1", "postgres-1"]
-)
 def test_example_output(shared_directory: Path, program: str, output: str, request, monkeypatch) -> None:
     if lacks_package(program):
         pytest.skip("the extra test-examples is not installed")
@@ -74,6 +78,7 @@ def test_example_output(shared_directory: Path, program: str, output: str, reque
     assert result.stdout == output
 
 
+@pytest.mark.quick
 def test_readme_examples_are_repeatable(tmp_path: Path) -> None:
     for program, output in EXAMPLE.findall(README) * 2:
         result = run_example(program, tmp_path)

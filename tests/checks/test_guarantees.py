@@ -8,8 +8,10 @@ import re
 import pytest
 
 from tests.checks.pages import ROOT, page, table
-from tests.selection import TEST_REFERENCE
 
+pytestmark = pytest.mark.quick
+
+TEST_REFERENCE = re.compile(r"`(tests/[\w/]+\.py)::(\w+)`")
 GUARANTEES = page("docs/reference/guarantees.md")
 ALL_DOCS = "".join(path.read_text() for path in (ROOT / "docs").rglob("*.md"))
 

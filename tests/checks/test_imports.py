@@ -1,13 +1,14 @@
 """What `import telha_queue` loads, and the old import paths that it keeps working."""
 
 import pickle
-import pkgutil
 import subprocess
 import sys
 
 import pytest
 
 from telha_queue.errors import StoreClosed
+
+pytestmark = pytest.mark.quick
 
 
 def run_python(program: str) -> str:
@@ -24,27 +25,6 @@ def test_import_loads_no_third_party_package_or_rocksdb():
     assert {name.partition(".")[0] for name in loaded} - sys.stdlib_module_names == {"telha_queue"}
     assert "telha_queue._internal._codec" in loaded
     assert "telha_queue._internal._rocks" not in loaded
-
-
-@pytest.mark.parametrize(
-    ("old", "new", "names"),
-    [
-        ("changes", "reports", "Changes JobChange"),
-        ("clock", "_internal.clock", "Clock MAX_TIME_US"),
-        ("dependencies", "job", "MAX_DEPENDENCIES POLICIES"),
-        ("engine", "engines.interface", "Engine JobRecords Outcomes"),
-        ("pause", "reports", "Pause"),
-        ("unique", "job", "Unique"),
-        ("upkeep", "reports", "Finding FindingKind FsckReport RestoreReport SnapshotReport"),
-    ],
-)
-def test_old_module_exports_the_same_objects(old, new, names):
-    for name in names.split():
-        assert pkgutil.resolve_name(f"telha_queue.{old}:{name}") is pkgutil.resolve_name(f"telha_queue.{new}:{name}")
-
-
-def test_old_module_works_as_the_first_import():
-    assert run_python("from telha_queue.upkeep import FindingKind; print(FindingKind.JOB_KEY)") == "job_key\n"
 
 
 def test_error_pickled_by_an_earlier_release_loads():

@@ -33,6 +33,7 @@ def test_every_private_name_is_listed():
         pytest.fail(HOW_TO_ADD + "\n".join(additions), pytrace=False)
 
 
+@pytest.mark.quick
 def test_every_entry_is_in_use_and_has_a_reason():
     for file, entries in listed().items():
         assert (ROOT / file).is_file(), f"{file} does not exist; rename or remove its table in {LIST.name}"
@@ -44,17 +45,20 @@ def test_every_entry_is_in_use_and_has_a_reason():
             assert is_used, f"{file} no longer uses {entry}; move or remove that entry in {LIST.name}"
 
 
+@pytest.mark.quick
 def test_this_python_has_every_listed_standard_name():
     absent = missing(standard_names())
     assert not absent, report(absent)
 
 
+@pytest.mark.quick
 def test_missing_standard_names_are_noticed():
     absent = {"_gone.name", "logging._gone", "asyncio.TaskGroup._gone", "asyncio.tasks._wait.<locals>._gone"}
     assert missing(absent | {"logging._lock"}) == sorted(absent)
-    assert {"logging._lock", "_signal.signal", "asyncio.TaskGroup._exiting"} <= standard_names()
+    assert {"logging.Logger.handlers", "_signal.signal", "asyncio.Task._fut_waiter"} <= standard_names()
 
 
+@pytest.mark.quick
 def test_workflow_checks_the_names_on_every_python_that_gets_a_wheel():
     builds = tomllib.loads((ROOT / "pyproject.toml").read_text())["tool"]["cibuildwheel"]["build"]
     workflow = ROOT / ".github/workflows/internals.yml"
@@ -63,6 +67,7 @@ def test_workflow_checks_the_names_on_every_python_that_gets_a_wheel():
     assert re.findall(r'"3\.(\d+t?)"', workflow.read_text()) == re.findall(r"cp3(\d+t?)-", builds)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("source", "names"),
     [
@@ -90,5 +95,6 @@ def test_search_finds_private_names(source, names):
     assert unlisted(source, {}) == names
 
 
+@pytest.mark.quick
 def test_entry_covers_only_its_own_name():
     assert unlisted("import gc\ngc.get_objects()\ngc.get_referrers()", {"gc.get_objects": ""}) == ["gc.get_referrers"]

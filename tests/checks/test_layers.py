@@ -9,9 +9,11 @@ import pytest
 
 from tests.checks.import_statements import import_statements
 
+pytestmark = pytest.mark.quick
+
 ROOT = Path(__file__).resolve().parents[2]
 PACKAGE = ROOT / "telha_queue"
-UPPER_LAYERS = ("telha_queue.cli", "telha_queue.worker", "telha_queue.server", "telha_queue.client")
+UPPER_LAYERS = tuple(f"telha_queue.{name}" for name in ("cli", "worker", "schedules", "tasks", "server", "client"))
 
 
 def modules() -> dict[str, Path]:
@@ -81,10 +83,8 @@ def test_only_the_rocks_engine_imports_the_compiled_store():
 def test_upper_layers_import_no_engine():
     files = [(name, path) for name, path in modules().items() if within(name, *UPPER_LAYERS)]
     files += [("", path) for path in (ROOT / "demo").glob("*.py")]
-    for_implementers = "telha_queue.engines.interface", "telha_queue.engines.separate_calls"
-    engine_neutral = [
-        f"telha_queue.engines.{name}" for name in ("lease_status", "long_filter", "optional", "rules.settings")
-    ]
+    for_implementers = ("telha_queue.engines.interface",)
+    engine_neutral = [f"telha_queue.engines.{name}" for name in ("lease_status", "long_filter", "rules.settings")]
     violations = {
         f"{path.relative_to(ROOT)}: {used}"
         for name, path in files

@@ -53,25 +53,21 @@ def check(tmp_path):
     return run
 
 
-@pytest.mark.matrix
 def test_clean_code_passes(check):
     assert check(CLEAN_PYX) == ""
 
 
-@pytest.mark.matrix
 def test_detects_throwing_call_in_inline_function(check):
     pxd = CLEAN_PXD.replace("value // 2 + value % 7", "may_throw(1)").replace("cdef inline", THROWING + "\ncdef inline")
     assert "maths.pxd:11 halve: the nogil function uses" in check(CLEAN_PYX, pxd)
 
 
-@pytest.mark.matrix
 def test_detects_throwing_call_in_method(check):
     found = check(THROWING + CLEAN_PYX.replace("2 * value", "may_throw(value)"))
     assert "twice: the nogil function uses" in found
     assert "__Pyx_WriteUnraisable" in found
 
 
-@pytest.mark.matrix
 def test_detects_throwing_call_in_cpp_method(check):
     thrower = "\ncdef cppclass Thrower:\n    int run(int value) noexcept nogil:\n        return may_throw(value)\n"
     pyx = CLEAN_PYX.replace("        cdef int result", "        cdef int result\n        cdef Thrower thrower")
@@ -79,19 +75,16 @@ def test_detects_throwing_call_in_cpp_method(check):
     assert "run: the nogil function uses" in found
 
 
-@pytest.mark.matrix
 def test_detects_throwing_call_in_nogil_block(check):
     found = check(THROWING + CLEAN_PYX.replace("self.twice(value)", "self.twice(may_throw(value))"))
     assert "_planted.pyx:16: the `with nogil:` block uses" in found
 
 
-@pytest.mark.matrix
 def test_detects_gil_acquisition_in_nogil_block(check):
     taken = "with nogil:\n            with gil:\n                print(1)"
     assert "the `with nogil:` block uses" in check(CLEAN_PYX.replace("with nogil:", taken))
 
 
-@pytest.mark.matrix
 def test_detects_checked_division(check):
     checked = CLEAN_PYX.replace("2 * value", "2 // value").replace(
         "    cdef int twice", "    @cdivision(False)\n    cdef int twice"
@@ -99,19 +92,16 @@ def test_detects_checked_division(check):
     assert "twice: the nogil function uses" in check("from cython cimport cdivision\n" + checked)
 
 
-@pytest.mark.matrix
 def test_reports_missing_exception_clause(check):
     pyx = CLEAN_PYX.replace("cdef class Box:", "cdef void touch() nogil:\n    pass\n\ncdef class Box:")
     assert "performance hint" in check(pyx.replace("            result =", "            touch()\n            result ="))
 
 
-@pytest.mark.matrix
 def test_detects_unused_file(check):
     pyx = CLEAN_PYX.replace(" + <int> halve(7)", "").replace("from maths cimport halve", "")
     assert "halve: is in no generated C++" in check(pyx)
 
 
-@pytest.mark.matrix
 def test_checks_files_in_subfolders(check, tmp_path):
     pxd = CLEAN_PXD.replace("value // 2 + value % 7", "may_throw(1)").replace("cdef inline", THROWING + "\ncdef inline")
     (tmp_path / "layer").mkdir()
@@ -120,5 +110,6 @@ def test_checks_files_in_subfolders(check, tmp_path):
     assert "nested.pxd:11 halve: the nogil function uses" in check(pyx, "")
 
 
+@pytest.mark.quick
 def test_rejects_folder_without_modules(tmp_path):
     assert "no .pyx file" in str(check_nogil.check(tmp_path)[0])

@@ -2,7 +2,11 @@
 
 from pathlib import Path
 
+import pytest
+
 from tests import conftest, parts
+
+pytestmark = pytest.mark.quick
 
 TESTS = Path(parts.__file__).parent
 

@@ -52,7 +52,6 @@ def test_commands_without_rocksdb_refuse_a_directory(tmp_path):
     assert os.listdir(tmp_path) == []
 
 
-@pytest.mark.matrix
 @pytest.mark.timeout(300)
 def test_smoke_test_passes_without_rocksdb(tmp_path, postgres_url):
     (tmp_path / "sitecustomize.py").write_text(HIDE_ROCKSDB)
@@ -60,6 +59,7 @@ def test_smoke_test_passes_without_rocksdb(tmp_path, postgres_url):
     subprocess.run(command, env={**os.environ, "PYTHONPATH": str(tmp_path)}, check=True)
 
 
+@pytest.mark.quick
 def test_library_without_rocksdb_refuses_a_directory(monkeypatch, tmp_path):
     monkeypatch.setattr(platform, "has_rocksdb", lambda: False)
     path = tmp_path / "jobs"
@@ -77,6 +77,7 @@ def test_library_without_rocksdb_refuses_a_directory(monkeypatch, tmp_path):
     assert telha_queue.build_info() == {"telha_queue": telha_queue.__version__}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     "use",
     [telha_queue.connect, fetch_status, lambda text: Address.parse(text, "."), lambda text: HealthServer(0, text, 0)],
@@ -87,18 +88,21 @@ def test_windows_refuses_unix_sockets(monkeypatch, tmp_path, use):
         use(f"unix:{tmp_path}/socket")
 
 
+@pytest.mark.quick
 def test_only_linux_has_a_memory_limit(monkeypatch):
     monkeypatch.setattr(memory_limit, "IS_LINUX", False)
     with pytest.raises(ConfigError, match="only on Linux; use --max-tasks"):
         memory_limit.MemoryLimit(1 << 30, list)
 
 
+@pytest.mark.quick
 def test_macos_never_makes_the_system_call_of_pidfd_open(monkeypatch):
     monkeypatch.setattr(sys, "platform", "darwin")
     with pytest.raises(OSError, match="only Linux"):
         pidfd_open(os.getpid())
 
 
+@pytest.mark.quick
 def test_macos_falls_back_to_fsync_only_where_a_full_sync_is_unsupported(monkeypatch):
     monkeypatch.setattr(sys, "platform", "darwin")
     monkeypatch.setattr(fcntl, "F_FULLFSYNC", 51, raising=False)

@@ -63,6 +63,7 @@ def test_explicit_source_is_used(fetch, tmp_path, scheme):
     assert license_text(fetch(f"{scheme}{tmp_path}/debian.tar.gz")) == "debian"
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("source", ["", "upstream.tar.gz", "missing.tar.gz", "file:///missing.tar.gz"])
 def test_unusable_source_names_the_remedy_and_caches_nothing(fetch, tmp_path, source):
     for archive in tmp_path.glob("*.tar.gz"):

@@ -2,8 +2,8 @@
 
 The Python names are those of the API reference in docs/api/.
 
-`python -m tests.compat.public_api` adds the current facts to `public_api.txt`. Run it for each release. Never remove a
-line: the file is the API of 0.2.0 to 0.7.0, and of both releases of 0.1.0 (77ce2e4 and 99142fb).
+`python -m tests.compat.public_api` overwrites `public_api.txt` with the current facts. Run it for each release, so that
+the file describes the last one. A fact may then cease to hold only with an upgrade step in the changelog.
 """
 
 import enum
@@ -13,12 +13,11 @@ import re
 from argparse import ArgumentParser
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import is_typeddict
+from typing import Unpack, get_args, get_origin, is_typeddict
 
 import click
 
 from telha_queue import worker
-from telha_queue._internal.named_tuples import field_names
 from telha_queue.cli.app import telha
 from telha_queue.server import Server, ServerSettings
 from telha_queue.testing import memory_queue
@@ -28,9 +27,8 @@ RELEASED = Path(__file__).with_suffix(".txt")
 REFERENCE = Path(__file__).parents[2] / "docs" / "api"
 DIRECTIVE = re.compile(r"^\.\. auto(?P<type>\w+):: (?P<name>\S+)\n(?P<options>(?: +:.*\n)*)", re.MULTILINE)
 CONTRIB = "telha_queue.contrib"
-# Public names that cannot be derived from docs/api/: constants outside `__all__`, and the old paths of moved names.
+# Public names that cannot be derived from docs/api/: constants outside `__all__`.
 OTHER_NAMES = {
-    "arguments": "MAX_ATTEMPTS MAX_KINDS",
     "config": """HARD_PAYLOAD_BYTES MAX_BATCH_BYTES MAX_BATCH_JOBS MAX_CONTINUATION_BYTES MAX_DETAIL_BYTES
         MAX_GROUP_BYTES MAX_HEADERS MAX_HEADERS_BYTES MAX_IDEMPOTENCY_KEY_BYTES MAX_KIND_BYTES MAX_SECS
         MAX_UNIQUE_KEY_BYTES MAX_WORKER_ID_BYTES""",
@@ -38,13 +36,10 @@ OTHER_NAMES = {
     "engines.rocks": "MAX_PATH_BYTES",
     "limits": "MAX_LIMIT_JOBS MAX_LIMIT_NAME_BYTES MAX_LIMITS MAX_RATE_COUNT MAX_WEIGHT",
     "model.transitions": "TRAIL_BYTES TRAIL_EVENTS",
-    "pause": "Pause MAX_ACTOR_BYTES MAX_PAUSES",
     "queue": "MAX_LIST",
-    "reading": "MAX_LIST",
     "reports": """DRAINING_KIND MAX_ACTOR_BYTES MAX_FINDINGS MAX_PAUSES MAX_WORKERS MAX_WORKERS_PER_SCOPE
         WORKER_EXPIRY_SECS WORKER_HEARTBEAT_SECS""",
     "server.settings": "MAX_CONNECTIONS",
-    "transitions": "TRAIL_BYTES TRAIL_EVENTS",
 }
 # Programs receive instances of these classes but do not construct them.
 PRIVATE_CONSTRUCTORS = {
@@ -62,11 +57,6 @@ def is_public(member_path):
     return "._" not in member_path and not INTERNAL.search(member_path)
 
 
-def is_sequence_method(member):
-    """Whether `attribute_only` put it in place of a method of `tuple`."""
-    return getattr(member, "__module__", None) == field_names.__module__
-
-
 def signature_facts(path, function):
     try:
         parameters = inspect.signature(function).parameters.values()
@@ -77,12 +67,21 @@ def signature_facts(path, function):
         name = parameter.name if parameter.kind is parameter.KEYWORD_ONLY else f"{position}:{parameter.name}"
         if parameter.kind in (parameter.VAR_POSITIONAL, parameter.VAR_KEYWORD):
             yield f"{path} accepts {parameter.kind.description}"
+            yield from (f"{path} accepts {key}=..." for key in unpacked_keys(function, parameter.annotation))
         elif parameter.default is parameter.empty:
             required.append(name)
         else:
             is_literal = isinstance(parameter.default, int | float | str | bytes | None)
             yield f"{path} accepts {name}={repr(parameter.default) if is_literal else '...'}"
     yield f"{path}({', '.join(required)}){' async' if inspect.iscoroutinefunction(function) else ''}"
+
+
+def unpacked_keys(function, annotation):
+    """The options that `**options: Unpack[Options]` declares."""
+    if not isinstance(annotation, str):
+        return get_args(annotation)[0].__optional_keys__ if get_origin(annotation) is Unpack else ()
+    match = re.fullmatch(r"Unpack\[(\w+)]", annotation)
+    return getattr(inspect.getmodule(function), match[1]).__optional_keys__ if match else ()
 
 
 def class_facts(path, cls):
@@ -97,13 +96,9 @@ def class_facts(path, cls):
     if issubclass(cls, Exception):
         bases = [base.__name__ for base in cls.__mro__[1:] if issubclass(base, Exception)]
         yield from (f"{path} extends {base}" for base in bases if not base.startswith("_"))
-    if issubclass(cls, tuple):
-        yield f"{path} has length {len(tuple.__new__(cls, field_names(cls)))}"
     if cls.__name__ not in PRIVATE_CONSTRUCTORS:
         yield from signature_facts(path, cls)
     for name in {name for base in cls.__mro__ if base.__module__.startswith("telha_queue") for name in vars(base)}:
-        if is_sequence_method(getattr(cls, name, None)):
-            continue
         if name in PROTOCOLS:
             yield f"{path} has {name}"
         elif is_public(f"{path}.{name}"):
@@ -216,5 +211,16 @@ def released_facts():
     return set(RELEASED.read_text().splitlines())
 
 
+def lost_facts(released, current):
+    """The released facts that no longer hold. A default that a signature does not show cannot be compared."""
+    return {fact for fact in released - current if f"{fact.partition('=')[0]}=..." not in current}
+
+
+def name_in(fact):
+    """The name by which an upgrade step mentions a fact: that of its parameter, option, member, class or function."""
+    subject = re.split(r" ?[=(]| VALUE", fact)[0]
+    return re.findall(r"[\w-]+", subject)[-1]
+
+
 if __name__ == "__main__":
-    RELEASED.write_text("".join(f"{fact}\n" for fact in sorted(released_facts() | current_facts())))
+    RELEASED.write_text("".join(f"{fact}\n" for fact in sorted(current_facts())))

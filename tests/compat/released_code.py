@@ -13,6 +13,8 @@ import pytest
 from tests import selection
 
 ROOT = Path(__file__).parents[2]
+PREVIOUS_RELEASE = "012bc0cd"
+"""The commit of 0.7.0, the only release that must run beside this one."""
 _BUILD = """
 import setup, setuptools
 setup.FLAGS.append("-O0")
@@ -23,10 +25,10 @@ setuptools.setup(
 """
 
 
-def build_release(commit):
+def build_release(commit=PREVIOUS_RELEASE):
     """Return the directory from which that release can be imported. Skips the test if the commit is absent."""
     if selection.is_quick:
-        pytest.skip("the quick suite compiles no earlier release; run this test without --quick")
+        pytest.skip("the quick suite compiles no earlier release; run this test without `-m quick`")
     target = ROOT / "build" / "released" / f"{commit}-full-{sys.implementation.cache_tag}{sys.abiflags}"
     if not target.exists():
         target.parent.mkdir(parents=True, exist_ok=True)

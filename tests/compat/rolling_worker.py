@@ -1,4 +1,4 @@
-"""A process for test_rolling_upgrade.py that runs on any release: `rolling_worker.py URL NAME`.
+"""A process for test_rolling_upgrade.py that runs on both releases: `rolling_worker.py URL NAME`.
 
 It enqueues chains and runs jobs until its input closes, and prints what it did as JSON lines.
 """
@@ -10,6 +10,7 @@ from itertools import count
 
 import telha_queue
 from telha_queue import JobSpec, QueueConfig, Scope, connect
+from telha_queue.engines.postgres import scan_bounds
 
 SCOPE = Scope.named("shop")
 CONFIG = QueueConfig(max_attempts=1000, backoff_base_secs=1, backoff_cap_secs=1)
@@ -48,7 +49,6 @@ def run(queue, name):
 
 if __name__ == "__main__":
     with connect(sys.argv[1], config=CONFIG) as connected:
-        if scan_bounds := sys.modules.get("telha_queue.engines.postgres.scan_bounds"):  # 0.1.0 has none
-            scan_bounds.MIN_BUFFERS, scan_bounds.ADVANCE_CLAIMS = 0, 3
+        scan_bounds.MIN_BUFFERS, scan_bounds.ADVANCE_CLAIMS = 0, 3
         report("started", telha_queue.__file__)
         run(connected, sys.argv[2])

@@ -45,7 +45,7 @@ def record(queue):
     [chat] = queue.enqueue_many(ACME, [declare(app, []).spec(0)])
     send_signal(queue, ACME, chat.job_id, "turn", 1, idempotency_key="turn 1")
     # A traceback has local paths.
-    with patch("telha_queue.worker.execution.outcome._format_section", lambda _, error, *rest: str(error)):
+    with patch("telha_queue.tasks.outcome._format_section", lambda _, error, *rest: str(error)):
         run_due(queue, app.tasks)
 
 

@@ -111,7 +111,7 @@ def contents(queue, fields):
             **{f"job {job.kind}": {field: getattr(job, field) for field in fields} for job in jobs},
             "scopes": [(scope, scope.name) for scope in queue.scopes()],
             "counts": queue.counts_by_kind(),
-            "pauses": [pause if pause.until is None else (*pause, pause.until) for pause in queue.paused()],
+            "pauses": [pause[:-1] if pause.until is None else pause for pause in queue.paused()],
             "changes": retained_changes(queue),
             "data": queue.data("accounts").scan(),
             "clock": queue.last_seen_us(),

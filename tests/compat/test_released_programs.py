@@ -56,6 +56,7 @@ def endings(monkeypatch):
     return endings
 
 
+@pytest.mark.quick
 def test_completing_uses_a_wrapped_transaction(endings):
     with memory_queue() as queue:
         queue.enqueue_many(ACME, [JobSpec("complete"), JobSpec("complete", b"fail")])
@@ -72,6 +73,7 @@ def test_completing_uses_a_wrapped_transaction_where_writes_are_shared(postgres_
     assert "total" in endings
 
 
+@pytest.mark.quick
 def test_step_uses_a_wrapped_transaction(app, endings):
     @app.workflow
     def calculate(flow: Flow) -> int:
@@ -80,6 +82,7 @@ def test_step_uses_a_wrapped_transaction(app, endings):
     assert (calculate.enqueue().result(0), endings) == (4, ["committed"])
 
 
+@pytest.mark.quick
 def test_selection_accepts_the_task_of_another_app(app, tmp_path):
     other = App(tmp_path / "other").task(double)
     with app.worker(tasks=[other, complete], only=["double"], stored_schedules=False) as worker:

@@ -1,4 +1,4 @@
-"""Release 0.6.0, which has no hints, as the owner, the writer or the reader beside this one."""
+"""The previous release as the owner, the writer or the reader beside this one."""
 
 import subprocess
 import sys
@@ -11,7 +11,7 @@ from tests.compat.test_rolling_upgrade import environment
 from tests.owners import end_owners
 from tests.polling import TIMEOUT_SECS
 
-pytestmark = [pytest.mark.matrix, pytest.mark.timeout(600)]
+pytestmark = pytest.mark.timeout(600)
 
 PROGRAM = """
 import sys, time
@@ -42,7 +42,7 @@ print([*events], run.record().lease_generation)
     ("engine", "old_role"),
     [*(("directory", role) for role in ("owner", "writer", "reader")), ("postgres", "writer"), ("postgres", "reader")],
 )
-def test_conversation_beside_a_release_without_hints(request, tmp_path, engine, old_role):
+def test_conversation_beside_the_previous_release(request, tmp_path, engine, old_role):
     def start(role, program):
         env = environment(old if role == old_role else ROOT)
         command = [sys.executable, "-c", PROGRAM + program, location]
@@ -51,7 +51,7 @@ def test_conversation_beside_a_release_without_hints(request, tmp_path, engine, 
         stack.callback(child.kill)
         return child
 
-    old = build_release("f9d47b18")
+    old = build_release()
     location = tmp_path / "jobs" if engine == "directory" else request.getfixturevalue("postgres_url")
     with ExitStack() as stack:
         stack.callback(end_owners, tmp_path)

@@ -1,4 +1,4 @@
-"""Processes of an earlier release and of this one share a queue before, during and after its upgrade."""
+"""Processes of the previous release and of this one share a queue in PostgreSQL."""
 
 import json
 import os
@@ -11,13 +11,12 @@ from pathlib import Path
 import pytest
 
 from telha_queue import JobState, connect
-from telha_queue.postgres import migrate
 from tests.compat.released_code import ROOT, build_release
 from tests.compat.rolling_worker import CONFIG, SCOPE
 from tests.polling import TIMEOUT_SECS, wait_until
 from tests.postgres.schemas import assert_fully_upgraded
 
-pytestmark = [pytest.mark.matrix, pytest.mark.timeout(600)]
+pytestmark = pytest.mark.timeout(600)
 
 SET_UP = """
 import sys, telha_queue
@@ -25,23 +24,11 @@ with telha_queue.connect(sys.argv[1]) as queue:
     queue.set_limit("one", kinds=["first", "second"], by="group", running=1, rate=(100_000, 1))
     queue.keep_changes(1_000_000)
 """
-WRITE_JOBS = """
-import sys, telha_queue
-scope = telha_queue.Scope.named("shop")
-with telha_queue.connect(sys.argv[1]) as queue:
-    queue.enqueue(scope, "single", max_attempts=1)
-    queue.enqueue_many(scope, [telha_queue.JobSpec("bulk", max_attempts=1)] * 2)
-    for job in queue.lease_many(scope, 2, kinds="released", worker_id="old"):
-        assert job.payload == bytes(9000)
-        queue.release(job)
-    assert not queue.fsck().findings
-"""
-RELEASES = {"0.1.0": "99142fb", "0.3.0": "edc7009c", "0.4.0": "144b3ad6"}
 
 
-@pytest.fixture(scope="module", params=RELEASES)
-def old(request):
-    return build_release(RELEASES[request.param])
+@pytest.fixture(scope="module")
+def old():
+    return build_release()
 
 
 class Process:
@@ -73,8 +60,7 @@ def environment(code):
 
 
 @pytest.mark.parametrize("endpoint", ["postgres", "pgbouncer"])
-@pytest.mark.parametrize("first", ["migration", "new code"])
-def test_releases_work_side_by_side(request, old, postgres, postgres_schema, tmp_path, endpoint, first):
+def test_releases_work_side_by_side(request, old, postgres, postgres_schema, tmp_path, endpoint):
     url, processes = request.getfixturevalue(endpoint).url(schema=postgres_schema), []
 
     def start(code):
@@ -87,9 +73,6 @@ def test_releases_work_side_by_side(request, old, postgres, postgres_schema, tmp
     with ExitStack() as stack:
         start(old)
         start(old)
-        if first == "migration":
-            assert migrate(url)
-            start(old)
         start(ROOT)
         processes[0].stop()
         start(old)
@@ -111,19 +94,6 @@ def test_releases_work_side_by_side(request, old, postgres, postgres_schema, tmp
         check_order(queue, len(ran))
         assert not queue.fsck().findings
     assert_fully_upgraded(postgres, postgres_schema)
-
-
-@pytest.mark.parametrize("old", ["0.1.0", "0.3.0"], indirect=True)
-def test_jobs_that_an_earlier_release_wrote_are_not_prefetched(old, postgres_url):
-    with connect(postgres_url) as queue:
-        for kind in "single", "bulk", *["released", "untouched"] * 2:
-            queue.enqueue(SCOPE, kind, bytes(9000))
-        subprocess.run([sys.executable, "-c", WRITE_JOBS, postgres_url], env=environment(old), check=True)
-        for kind, count in {"single": 1, "bulk": 1, "released": 1, "untouched": 2}.items():
-            queue.enqueue(SCOPE, "first")
-            lease = queue.lease_next(SCOPE, "first", worker_id="w")
-            _, leased = queue.finish_many([lease], n=1, kinds=kind, worker_id="w", prefetch=9, prefetch_bytes=10**6)
-            assert len(leased) == count, kind
 
 
 def check_order(queue, jobs):

@@ -43,6 +43,7 @@ def test_stored_activity_and_conversation_are_shown(directory):
         assert after_call["reply"]["rejected"] == [{"tool": "count", "reason": reason}]
 
 
+@pytest.mark.quick
 def test_result_is_read_from_a_file_without_compression(directory):
     vector = Random(1).randbytes(5000)
     [content] = [each for each in (file.read_bytes() for file in directory.glob("*.sst")) if vector in each]
@@ -51,7 +52,6 @@ def test_result_is_read_from_a_file_without_compression(directory):
         assert queue.get_by_idempotency_key(ACME, "vector").result == vector
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("app", [RECORDING], indirect=True)
 def test_stored_agents_make_only_their_remaining_calls(app, caplog):
     from tests.compat.stored_activity import declare  # importing pydantic-ai would slow the quick suite by seconds

@@ -6,7 +6,7 @@ from telha_queue.testing import run_due
 from tests.compat import test_stored_workflows
 
 app = test_stored_workflows.app
-pytestmark = [pytest.mark.matrix, pytest.mark.parametrize("app", ["format_1_agent"], indirect=True)]
+pytestmark = pytest.mark.parametrize("app", ["format_1_agent"], indirect=True)
 
 
 def resume(app, effects, **changes):

@@ -8,7 +8,7 @@ from tests.compat import test_stored_workflows
 from tests.compat.stored_queue import ACME
 
 app = test_stored_workflows.app
-pytestmark = [pytest.mark.matrix, pytest.mark.timeout(600)]
+pytestmark = pytest.mark.timeout(600)
 
 
 @pytest.mark.parametrize(

@@ -69,7 +69,7 @@ def job_of(queue, kind, archived=False):
     return job
 
 
-@pytest.mark.matrix(keep=["*"])
+@pytest.mark.quick
 def test_contents_are_unchanged(queue, expected):
     assert contents(queue, fields=expected["job running"]) == expected
 
@@ -84,7 +84,7 @@ def test_stored_lease_completes_and_releases_dependents(queue, clock):
 def test_stored_keys_deduplicate(queue):
     assert not queue.enqueue(ACME, "idempotent", LARGE, idempotency_key="order 7").is_new
     for key in ("done", "leased", "3600"):
-        assert queue.enqueue(ACME, "duplicate", unique=Unique(key)).kind == f"unique {key}"
+        assert not queue.enqueue(ACME, f"unique {key}", unique=Unique(key)).is_new
 
 
 def test_stored_delay_and_expiry_apply(queue, clock):

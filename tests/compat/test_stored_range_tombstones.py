@@ -2,10 +2,14 @@
 
 import shutil
 
+import pytest
+
 from telha_queue import Queue
 from telha_queue.data import STEPS_FAMILY
 from tests.compat.stored_queue import CONFIG, STORED
 from tests.rocks.test_compaction import reap_until, sst_bytes
+
+pytestmark = pytest.mark.quick
 
 
 def test_stored_range_tombstone_frees_only_its_rows(tmp_path):

@@ -20,6 +20,7 @@ from tests.compat import (
     stored_deaths,
     stored_documents,
     stored_export,
+    stored_order,
     stored_output,
     stored_overlap,
     stored_waits,
@@ -59,7 +60,6 @@ def test_stored_workflows_finish_and_the_schedule_ticks(app):
     assert Counter(effects) == Counter([18, 3, "late", "tick"])
 
 
-@pytest.mark.matrix(keep=["format_*"])
 @pytest.mark.parametrize("app", ["format_1_interrupted", "postgres_3_workflows"], indirect=True)
 def test_workflows_interrupted_between_steps_run_only_the_rest(app):
     doubling = declare_interrupted(app, effects := [])
@@ -94,7 +94,6 @@ def test_step_continues_from_its_stored_checkpoint(app, fields_set, caplog):
     assert not caplog.records  # a digest that no longer matched would be logged
 
 
-@pytest.mark.matrix(keep=["format_*"])
 @pytest.mark.parametrize("app", ["format_1_documents", "postgres_4_documents", "format_1_checksums"], indirect=True)
 def test_gather_continues_under_a_limit_after_steps_with_long_arguments(app, caplog):
     indexing = stored_documents.declare(app, effects := [])
@@ -137,6 +136,7 @@ def test_stored_overlapping_steps_and_postponed_reaction_continue(app):
     assert effects == [("failed", "unreadable")]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("app", ["format_1_arrivals"], indirect=True)
 def test_stored_order_of_a_loop_and_undelivered_value_are_replayed(app):
     collect = stored_arrivals.declare(app, saved := [])
@@ -146,6 +146,26 @@ def test_stored_order_of_a_loop_and_undelivered_value_are_replayed(app):
     assert (handle.result(0), saved) == ([2, 1, 0], [])
 
 
+@pytest.mark.quick
+@pytest.mark.parametrize("app", ["format_1_order"], indirect=True)
+@pytest.mark.parametrize("has_changed", [False, True])
+def test_stored_order_of_outcomes_is_replayed(app, has_changed):
+    first, winner = stored_order.MIRRORS
+    mirrors = [first, stored_order.Mirror("c", 0) if has_changed else winner]
+    download = stored_order.declare(app, called := [], 3600, mirrors)  # only the stored events can end its timers
+    handle = download.handle(app.queue.list(ACME, kinds="download")[0].job_id)
+    for field in "caller", "events", "alike", "spared", "is_marker", "layouts":
+        assert any(getattr(step, field) for step in handle.steps()), field
+    handle.signal("end", True)
+    run_due(app.queue, app.tasks)
+    assert called == []
+    if has_changed:
+        assert "has a different input" in handle.record().last_error
+    else:
+        assert handle.result(0) == ["b", "timed out", "first", "second"]
+
+
+@pytest.mark.quick
 @pytest.mark.parametrize("app", ["format_1_waits"], indirect=True)
 def test_stored_order_of_a_set_is_replayed(app):
     handle = stored_waits.declare(app).handle(app.queue.list(ACME, kinds="collect")[0].job_id)

@@ -49,6 +49,7 @@ def run(folder: Path, queue: Path) -> tuple[int, str, str]:
     return process.returncode, out, err
 
 
+@pytest.mark.quick
 def test_ingests_every_file_despite_failures(folder: Path, tmp_path: Path) -> None:
     path = tmp_path / "queue"
     Queue.open(path).close()  # simulate a previous run that exited before enqueueing anything
@@ -66,7 +67,6 @@ def test_ingests_every_file_despite_failures(folder: Path, tmp_path: Path) -> No
         assert [queue.counts(Scope.named(name))[JobState.COMPLETED] for name in ("library", "archive")] == [3, 3]
 
 
-@pytest.mark.matrix
 def test_unexpected_dead_workflow_fails_the_demo(folder: Path, tmp_path: Path) -> None:
     content = gzip.compress(" ".join(map(str, range(30_000))).encode())
     (folder / "a" / "cut.gz").write_bytes(content[:-100])
@@ -76,7 +76,6 @@ def test_unexpected_dead_workflow_fails_the_demo(folder: Path, tmp_path: Path) -
     assert "cut.gz" in err
 
 
-@pytest.mark.matrix
 def test_ctrl_c_leaves_readable_replaceable_queue(folder: Path, tmp_path: Path) -> None:
     path = tmp_path / "queue"
     with start(folder, path) as process:
@@ -119,7 +118,6 @@ def test_preserves_unrelated_directory(folder: Path, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["missing", "empty", "documents/a/plain.txt"])
-@pytest.mark.matrix(keep=["missing"])
 def test_invalid_input_path_prints_one_line_error(folder: Path, tmp_path: Path, name: str) -> None:
     (tmp_path / "empty").mkdir()
     code, out, err = run(tmp_path / name, tmp_path / "queue")

@@ -13,6 +13,8 @@ import pytest
 
 from telha_queue._internal.extras import MINIMUMS, MissingExtra, import_extra, install_command
 
+pytestmark = pytest.mark.quick
+
 METADATA = """Name: telha-queue
 Requires-Dist: click>=8; extra == "cli"
 Requires-Dist: grpcio>=1; extra == "client"

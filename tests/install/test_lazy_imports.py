@@ -12,11 +12,13 @@ import pytest
 
 import telha_queue
 
+pytestmark = pytest.mark.quick
+
 Run = Callable[[str], str]
 
 EXPORTED_MODULES = """
-import importlib, pathlib, types, telha_queue.worker.task, telha_queue.worker.periodic
-from telha_queue.worker.task import Task
+import importlib, pathlib, types, telha_queue.worker
+from telha_queue.tasks.task import Task
 
 root = pathlib.Path(telha_queue.__path__[0])
 for init in root.rglob("__init__.py"):
@@ -75,10 +77,6 @@ def test_no_module_hides_an_exported_name(run_lazily: Run) -> None:
 
 def test_grpc_error_details_can_be_encoded(run_lazily: Run) -> None:
     assert run_lazily("from telha_queue.wire.status_codes import Status; print(Status(code=5).ByteSize())") == "2\n"
-
-
-def test_old_module_works_as_the_first_import(run_lazily: Run) -> None:
-    assert run_lazily("from telha_queue.upkeep import FindingKind; print(FindingKind.JOB_KEY)") == "job_key\n"
 
 
 @pytest.mark.parametrize(

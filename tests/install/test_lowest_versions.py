@@ -4,6 +4,10 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
+pytestmark = pytest.mark.quick
+
 SCRIPT = Path(__file__).parents[2] / "scripts" / "lowest_versions.py"
 
 

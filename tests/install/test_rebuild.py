@@ -76,6 +76,7 @@ def test_edit_rebuilds_only_the_modules_that_use_the_file(rebuild, path, transla
     assert rebuild(path) == (translated, compiled)
 
 
+@pytest.mark.quick
 def test_header_included_by_another_header_rebuilds_all_its_users(rebuild):
     translated, compiled = rebuild("ext/record/msgpack.hpp")
     assert translated == set()

@@ -109,7 +109,6 @@ def test_each_architecture_has_its_own_library(script):
     assert len(list(Path("cache").glob("*.log"))) == 2
 
 
-@pytest.mark.matrix
 @pytest.mark.skipif(sys.platform != "linux" or not shutil.which("cmake"), reason="needs cmake and GCC")
 def test_profiled_library_is_cached_apart_until_the_workload_changes(script):
     Path("main.cc").write_text(PROGRAM)

@@ -5,6 +5,10 @@ import os
 import subprocess
 from pathlib import Path
 
+import pytest
+
+pytestmark = pytest.mark.quick
+
 SCRIPT = Path(__file__).resolve().parents[2] / "scripts" / "build-rocksdb.sh"
 
 

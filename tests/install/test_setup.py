@@ -49,6 +49,7 @@ def test_prefers_cached_to_system_rocksdb(build) -> None:
     assert build.rocksdb_options()["extra_objects"] == ["earlier/lib/librocksdb.a"]
 
 
+@pytest.mark.quick
 def test_profiled_rocksdb_replaces_the_cached_one(build) -> None:
     Path("cached").write_text("plain")
     build.MODE, build.BUNDLED_PREFIX = "bundled", "profiled"
@@ -61,12 +62,14 @@ def test_builds_rocksdb_and_reports_it_on_the_terminal(build, capsys) -> None:
         assert "no system RocksDB 7.8 or newer was found; building the bundled RocksDB (about " in output
 
 
+@pytest.mark.quick
 def test_failed_build_is_reported(build) -> None:
     build.ROCKSDB_SCRIPT = "false"
     with pytest.raises(SystemExit, match="the bundled RocksDB was not built"):
         build.rocksdb_options()
 
 
+@pytest.mark.quick
 def test_system_mode_never_falls_back(build) -> None:
     build.MODE = "system"
     with pytest.raises(SystemExit, match="or newer was not found in the system directories"):

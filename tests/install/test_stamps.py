@@ -7,6 +7,10 @@ import shutil
 import subprocess
 from pathlib import Path
 
+import pytest
+
+pytestmark = pytest.mark.quick
+
 
 def test_step_is_repeated_only_after_a_package_has_gone(tmp_path: Path) -> None:
     def installs() -> bool:

@@ -98,6 +98,7 @@ def test_other_linux_systems_get_a_command(system: System, command: str) -> None
     assert system.run() == (1, f"packages are missing; run as root: {command}")
 
 
+@pytest.mark.quick
 def test_check_installs_nothing(system: System) -> None:
     system.add_apt({})
     assert system.run("--check", "system") == (
@@ -106,6 +107,7 @@ def test_check_installs_nothing(system: System) -> None:
     )
 
 
+@pytest.mark.quick
 @pytest.mark.skipif(subprocess.getoutput("echo $BASH_VERSION") != "", reason="/bin/sh is bash")
 def test_missing_bash_is_reported(system: System) -> None:
     (system.folder / "bash").unlink()
@@ -114,6 +116,7 @@ def test_missing_bash_is_reported(system: System) -> None:
     assert "apk add bash " in output
 
 
+@pytest.mark.quick
 def test_build_without_rocksdb_needs_only_a_compiler(system: System) -> None:
     system.add_apt({"librocksdb-dev": "7.8.3-2"})
     assert system.run("none") == (0, "installing g++")

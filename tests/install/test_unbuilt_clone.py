@@ -7,7 +7,11 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 import telha_queue
+
+pytestmark = pytest.mark.quick
 
 
 def test_import_error_names_the_directory_and_remedy(tmp_path: Path) -> None:

@@ -256,7 +256,10 @@ def check_dev():
 
 
 def check_server():
-    with running("serve", "--grpc", "127.0.0.1:0", "--http", "127.0.0.1:0") as server, ExitStack() as stack:
+    with (
+        running("serve", "--anonymous", "--grpc", "127.0.0.1:0", "--http", "127.0.0.1:0") as server,
+        ExitStack() as stack,
+    ):
         port = int(server.expect(r"http://127.0.0.1:(\d+)\s")[1])
         run_at(server.expect(r"gRPC at (127\S+)")[1], QUEUE_CHECKS)
         for _ in range(600 if IS_WINDOWS else 0):  # more than one call of select accepts

@@ -3,8 +3,6 @@
 from contextlib import suppress
 from random import Random
 
-import pytest
-
 from telha_queue import JobState
 from telha_queue.errors import LeaseConflict
 from tests.owners import end_owners
@@ -12,7 +10,6 @@ from tests.torture.lease_holder import open_queue
 from tests.torture.live_leases import QUEUE_NAME, check_live_leases
 
 
-@pytest.mark.matrix
 def test_reclaiming_a_live_lease_is_a_failure(tmp_path, request):
     request.addfinalizer(lambda: end_owners(tmp_path))
     with check_live_leases(tmp_path, tmp_path, Random(1)) as verdict, open_queue(str(tmp_path / QUEUE_NAME)) as queue:

@@ -28,7 +28,6 @@ def table_row(page, harness):
     return found
 
 
-@pytest.mark.matrix
 def test_run_saves_results_and_rewrites_only_marked_section(monkeypatch, tmp_path, results_file):
     page = tmp_path / "page.md"
     page.write_text(f"before\n{report.BEGIN}\nold results\n{report.END}\nafter\n")
@@ -50,13 +49,11 @@ def test_run_saves_results_and_rewrites_only_marked_section(monkeypatch, tmp_pat
     assert table_row(text, "kill").endswith("| not run |")
 
 
-@pytest.mark.matrix
 def test_harness_without_cycles_at_scale_is_skipped(tmp_path):
     result = isolation.run(reruns.SHUTDOWN, isolation.RunOptions("ci", 1, None, tmp_path, None))
     assert result.skipped == "not at scale ci"
 
 
-@pytest.mark.matrix
 def test_harness_process_error_is_a_failure(tmp_path):
     options = isolation.RunOptions("ci", 1, None, tmp_path, None)
     result = isolation.run(backoff.HARNESS._replace(name="unregistered"), options)

@@ -11,7 +11,6 @@ from tests.torture.agents.chat import Execution
 from tests.torture.agents.kills import Kill
 
 
-@pytest.mark.matrix
 @pytest.mark.timeout(300)
 @pytest.mark.parametrize("harness", [kills.SHARED, kills.POSTGRES], ids=["shared", "postgres"])
 def test_chat_is_exact_across_kills_and_a_redeploy(harness):

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import pytest
-
 from telha_queue import Queue
 from telha_queue.errors import InvalidArgument
 from tests.torture import runner
 from tests.torture.api import arguments
 
 
-@pytest.mark.matrix
 def test_invalid_arguments_raise_documented_errors():
     runner.check(arguments.HARNESS)
 

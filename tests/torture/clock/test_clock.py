@@ -2,20 +2,16 @@
 
 from __future__ import annotations
 
-import pytest
-
 from telha_queue import queue as queue_module
 from telha_queue._internal.clock import MAX_TIME_US, GuardedClock
 from tests.torture import runner
 from tests.torture.clock import backoff, jumps
 
 
-@pytest.mark.matrix
 def test_time_is_monotonic_across_clock_jumps():
     runner.check(jumps.HARNESS)
 
 
-@pytest.mark.matrix
 def test_backoff_and_limits_saturate():
     runner.check(backoff.HARNESS)
 

@@ -15,7 +15,6 @@ from tests.torture.concurrency.linearizability import Checker
 from tests.torture.harness import Request
 
 
-@pytest.mark.matrix
 def test_concurrent_histories_are_linearizable():
     runner.check(contention.HARNESS)
 

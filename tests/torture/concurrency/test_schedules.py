@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import pytest
-
 from telha_queue.queue import Queue
 from tests.torture import runner
 from tests.torture.concurrency import schedules, wakeups
 from tests.torture.concurrency.scenarios import SCENARIOS
 
 
-@pytest.mark.matrix
 def test_all_interleavings_are_linearizable():
     runner.check(schedules.HARNESS)
 

@@ -35,7 +35,6 @@ NEED_A_COMPILER = (kill_points.HARNESS, power_loss.HARNESS, io_faults.HARNESS)
 
 @pytest.mark.timeout(600)  # for the harness itself; each child process has its own timeout
 @pytest.mark.parametrize("harness", HARNESSES, ids=lambda harness: harness.name)
-@pytest.mark.matrix
 def test_queue_survives_faults(harness: Harness) -> None:
     if harness in NEED_A_COMPILER and shim.compiler() is None:
         pytest.skip("no C compiler")

@@ -30,7 +30,6 @@ def test_directory_and_lock_are_durable_before_other_files(tmp_path: Path) -> No
 
 
 @pytest.mark.parametrize("file", ["CURRENT", "OPTIONS"])
-@pytest.mark.matrix
 def test_enospc_on_metadata_file_raises_storage_full(tmp_path: Path, file: str) -> None:
     if shim.compiler() is None:
         pytest.skip("no C compiler")

@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import pytest
-
 from tests.torture import runner
 from tests.torture.format import compatibility
 
 
-@pytest.mark.matrix
 def test_golden_stores_are_readable_and_usable():
     runner.check(compatibility.HARNESS)
 

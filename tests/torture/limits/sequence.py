@@ -118,7 +118,7 @@ class Sequence:
             for _ in range(choice((1, 1, 2, 4, 12)))
         ]
         before = len(oracle.pending)
-        for spec, outcome in zip(specs, self._call("enqueue_many", scope, specs), strict=True):
+        for spec, outcome in zip(specs, self._call("enqueue_many", scope, specs, atomic=False), strict=True):
             is_full = oracle.is_full(SimpleNamespace(key=scope.key, kind=spec.kind, group=spec.group), oracle.pending)
             assert isinstance(outcome, BacklogFull if is_full else JobRecord), f"{spec} gave {outcome!r}"
             self.counters["rejected jobs"] += is_full
@@ -132,7 +132,7 @@ class Sequence:
         spec = JobSpec(KINDS[0], b"%d" % next(self._numbers), delay_secs=secs, cost=choice(COSTS))
         spec = spec._replace(unique=Unique.debounce("key", MAX_WAIT_SECS))
         holders = [job for job in oracle.pending if job.unique_key and job.scope == scope and not job.lease_generation]
-        (job,) = self._call("enqueue_many", scope, [spec])
+        (job,) = self._call("enqueue_many", scope, [spec], atomic=False)
         if not isinstance(job, BacklogFull) or holders:
             assert (job.payload, job.cost) == (spec.payload, spec.cost), "the debounced job is not the latest"
         for holder in holders:
@@ -181,6 +181,9 @@ class Sequence:
         reaped_us = min(
             (job.expires_at for job in oracle.pending if job.expires_at), default=inf
         )  # the reaper wakes it
+        has_budget = any(limit.cost_rate for limit in oracle.limits.values())
+        if has_budget and (scope, kinds) != (None, None) and self._queue._engine.capabilities.has_database:
+            return  # its poll, once a second, finds the room that jobs outside its filter leave in a budget
         later = oracle.trial()
         for end_us in [end_us for end_us in oracle.next_ends() if end_us < min(due_us, reaped_us)][-2:]:
             later.now_us = end_us

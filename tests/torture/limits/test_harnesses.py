@@ -16,13 +16,11 @@ def check(harness: Harness) -> Result:
     return runner.check(harness)
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize("harness", [properties.ROCKS, properties.POSTGRES], ids=["rocks", "postgres"])
 def test_leases_match_oracle_across_restarts_and_clock_steps(harness):
     assert check(harness).counters["leases"] > 0
 
 
-@pytest.mark.matrix
 @pytest.mark.timeout(600)  # for the harness itself; each call to a client has its own timeout
 @pytest.mark.parametrize("harness", [kills.EMBEDDED, kills.SHARED, kills.POSTGRES], ids=["rocks", "shared", "postgres"])
 def test_limits_hold_among_eight_workers_across_kills(harness):

@@ -18,7 +18,6 @@ def test_memory_engine_matches_oracle(tmp_path):
     assert properties.run(Request("ci", 2, SEED, tmp_path), properties.in_memory).failures == ()
 
 
-@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("fault", "message"),
     [
@@ -36,7 +35,7 @@ def test_sequences_detect_wrong_limit(tmp_path, monkeypatch, fault, message):
 
     monkeypatch.setattr(Queue, "set_limit", set_wrong_limit)
     monkeypatch.setattr(Sequence, "_count_ready", lambda _: None)
-    assert message in "".join(properties.run(Request("ci", 6, 1, tmp_path), properties.in_memory).failures)
+    assert message in "".join(properties.run(Request("ci", 6, 2, tmp_path), properties.in_memory).failures)
 
 
 @pytest.mark.parametrize(

@@ -2,22 +2,17 @@
 
 from __future__ import annotations
 
-import pytest
-
 from tests.torture import runner
 from tests.torture.load import backlog, soak
 
 
-@pytest.mark.matrix
 def test_lease_does_not_scan_completed_jobs():
     runner.check(backlog.TOMBSTONES)
 
 
-@pytest.mark.matrix
 def test_lease_does_not_scan_delayed_jobs():
     runner.check(backlog.DELAYED)
 
 
-@pytest.mark.matrix
 def test_soak_keeps_resource_use_bounded():
     runner.check(soak.HARNESS)

@@ -10,7 +10,6 @@ from tests.torture import runner
 from tests.torture.model import sequences
 
 
-@pytest.mark.matrix
 def test_rocksdb_matches_reference_across_crashes():
     runner.check(sequences.HARNESS)
 
@@ -25,7 +24,6 @@ PLANTED_BUGS = {
 
 
 @pytest.mark.parametrize("operation", PLANTED_BUGS)
-@pytest.mark.matrix
 def test_detects_ignored_argument(monkeypatch, tmp_path, operation):
     monkeypatch.setattr(driver, "MAX_SHRINK_RUNS", 45)
     attach_queues = Machine.attach_queues

@@ -11,7 +11,6 @@ from tests.torture import runner
 from tests.torture.native import sanitizers
 
 
-@pytest.mark.matrix
 def test_fuzzed_records_are_rejected_or_round_trip():
     result = runner.run(sanitizers.FUZZ, "ci", SEED)
     if result.skipped:

@@ -19,23 +19,19 @@ def require_postgres():
     bin_directory()
 
 
-@pytest.mark.matrix
 def test_calls_apply_once_across_cut_connections():
     assert runner.check(cuts.DIRECT).counters == {cut.value: 12 for cut in Cut}
 
 
-@pytest.mark.matrix
 def test_calls_apply_once_through_pgbouncer():
     find_program("pgbouncer")
     runner.check(cuts.POOLED)
 
 
-@pytest.mark.matrix
 def test_acknowledged_calls_survive_failover():
     assert runner.check(promotion.HARNESS).counters["unreplicated commits"] > 0
 
 
-@pytest.mark.matrix
 def test_workers_ignore_their_wall_clocks():
     runner.check(clock_skew.HARNESS)
 

@@ -15,8 +15,6 @@ from tests.postgres.programs import find_program
 from tests.torture.children import ROOT
 from tests.torture.postgres.network import SERVER, Direction, Network, Unavailable
 
-pytestmark = pytest.mark.matrix
-
 
 @pytest.fixture
 def stack():

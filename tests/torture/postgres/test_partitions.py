@@ -9,7 +9,6 @@ from tests.torture import runner
 from tests.torture.postgres import partitions
 
 
-@pytest.mark.matrix
 @pytest.mark.timeout(300)
 @pytest.mark.parametrize("harness", [partitions.DIRECT, partitions.POOLED], ids=["direct", "pgbouncer"])
 def test_partitions_lose_nothing_and_block_no_other_client(harness):

@@ -6,7 +6,7 @@ from tests.postgres.programs import bin_directory
 from tests.torture import runner
 from tests.torture.process.crashing_jobs import POSTGRES, SHARED
 
-pytestmark = [pytest.mark.matrix, pytest.mark.timeout(600)]
+pytestmark = pytest.mark.timeout(600)
 
 
 @pytest.mark.parametrize("harness", [SHARED, POSTGRES], ids=lambda harness: harness.name)

@@ -2,23 +2,18 @@
 
 from __future__ import annotations
 
-import pytest
-
 from tests.torture import programs, runner
 from tests.torture.process import forks_and_exits
 
 
-@pytest.mark.matrix
 def test_fork_scenarios():
     runner.check(forks_and_exits.FORKS)
 
 
-@pytest.mark.matrix
 def test_exit_scenarios():
     runner.check(forks_and_exits.EXITS)
 
 
-@pytest.mark.matrix
 def test_detects_crash_hang_and_exception():
     for program, code, message in (
         ("import os; os.abort()", 0, "exited with -6"),

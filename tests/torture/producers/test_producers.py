@@ -13,7 +13,7 @@ from tests.torture.harness import Request
 from tests.torture.producers import faults
 from tests.torture.producers.workload import Producers
 
-pytestmark = [pytest.mark.matrix, pytest.mark.timeout(600)]
+pytestmark = pytest.mark.timeout(600)
 
 
 @pytest.mark.parametrize("harness", [faults.KILLS, faults.DISK, faults.FAILOVER], ids=lambda harness: harness.name)

@@ -148,8 +148,6 @@ def fuzz(directory: Path, frames: int, rng: random.Random) -> Result:
             args = valid_arguments(method, lease, queue.now_us())
             call_id = rng.choice((None, (rng.randbytes(16), queue.now_us(), False)))
             name = METHODS[method].wire_name if method in METHODS else method
-            if name != method and rng.random() < 0.5:  # as an older client calls it
-                name, args = method, args[:-1] if method.startswith("pause") else args
             if rng.random() < 0.5:
                 body = encode((name, mutate_value(args, rng), call_id))
             else:
@@ -169,7 +167,7 @@ def fuzz(directory: Path, frames: int, rng: random.Random) -> Result:
                 channel.close()
                 channel = dial(directory)
         channel.close()
-        failures += map(str, bystander.call("fsck", (False,)).findings)
+        failures += map(str, bystander.call("fsck.1", (False,)).findings)
         failures += invalid_jobs(queue)
         if (lead_us := queue._engine.last_seen_us() - queue.now_us()) > MAX_LEAD_US:
             failures.append(f"a frame has moved the store's clock {lead_us} us ahead of the queue's")

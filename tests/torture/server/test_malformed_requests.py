@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import pytest
-
 from tests.torture import runner
 from tests.torture.server import malformed_requests
 
 
-@pytest.mark.matrix
 def test_malformed_requests_cannot_cross_scopes():
     runner.check(malformed_requests.HARNESS)

@@ -18,7 +18,6 @@ DEFERRED = Entry("ran", "root/2.0", "deferred", "COMPLETED", "other", 1, pid=1)
 RESULT = {"step": "stored", "go": ["root go 1", "root go 0", None], "defer": "other"}
 
 
-@pytest.mark.matrix(keep=["shared"])
 @pytest.mark.parametrize(
     "harness",
     [kills.SHARED, kills.POSTGRES, kills.SHARED_OUTPUT, kills.POSTGRES_OUTPUT],
@@ -32,7 +31,6 @@ def test_workflows_finish_with_the_right_results_across_kills(harness):
     assert result.counters["worker kills"] + result.counters.get("storage kills", 0) > 0
 
 
-@pytest.mark.matrix
 def test_output_harness_fails_if_resets_are_lost(monkeypatch):
     read = OutputReader.read
     monkeypatch.setattr(OutputReader, "read", lambda self: [each for each in read(self) if isinstance(each, Item)])
