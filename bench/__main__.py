@@ -10,7 +10,7 @@ from bench.programs import interpreter, use_installed_package
 
 NAMES = (
     *("batching", "celery", "counts", "dashboard", "embedded", "features", "fleet", "limits", "options", "output"),
-    *("peers", "postgres", "reaction", "render", "soak", "tasks", "web", "workflows"),
+    *("peers", "postgres", "reaction", "render", "soak", "tasks", "trees", "web", "workflows"),
 )
 
 

@@ -10,14 +10,14 @@ from statistics import median
 
 import telha_queue
 from bench.load import pause
-from bench.published import COSTS, PAGE, README, RESULTS, ROOT, Data
+from bench.published import PAGE, README, RESULTS, ROOT, Data
 from bench.render import text
 from telha_queue import __version__, build_info
 
 ROCKSDB = "RocksDB {rocksdb} {rocksdb_mode}".format_map(build_info()) if "rocksdb" in build_info() else "no RocksDB"
 BUILD = "built in place" if Path(telha_queue.__file__).resolve().parents[1] == ROOT else "installed from a wheel"
 SAMPLES, SAMPLE_SECS = 9, 0.25
-OUTPUTS = (RESULTS, PAGE, COSTS, README, ROOT / "bench" / "counts.json")
+OUTPUTS = (RESULTS, PAGE, README, ROOT / "bench" / "counts.json")
 
 
 def describe_run(versions: str) -> str:

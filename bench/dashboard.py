@@ -85,16 +85,17 @@ def _run(engine: str, new_location: Callable[[], str], options: Options) -> Iter
                     connection.execute("VACUUM ANALYZE")  # so that autovacuum does not start during the timing
             queues.append(stack.enter_context(open_queue(location, CONFIG)))
             directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-            server = stack.enter_context(Server(queues[-1], directory, ServerSettings(grpc=None, http="127.0.0.1:0")))
+            settings = ServerSettings(grpc=None, http="127.0.0.1:0", anonymous=True)
+            server = stack.enter_context(Server(queues[-1], directory, settings))
             urls.append(server.listeners[0].address)
         wait_until_idle()
         for label, path in PATHS.items():
-            yield _compare(label, [partial(_fetch, url + path) for url in urls], options)
+            yield compare(label, [partial(fetch, url + path) for url in urls], options)
         for label, call in CALLS.items():
-            yield _compare(label, [partial(call, queue) for queue in queues], options)
+            yield compare(label, [partial(call, queue) for queue in queues], options)
 
 
-def _compare(label: str, calls: list[Callable[[], object]], options: Options) -> Measurement:
+def compare(label: str, calls: list[Callable[[], object]], options: Options) -> Measurement:
     """Time the same call on the large and the small queue."""
     timers = [partial(time_call, call) for call in calls]
     first_secs, _ = (timer() for timer in timers)
@@ -103,7 +104,7 @@ def _compare(label: str, calls: list[Callable[[], object]], options: Options) ->
     return Measurement(label, large / small, MAX_RATIO, detail=detail)
 
 
-def _fetch(url: str) -> None:
+def fetch(url: str) -> None:
     with build_opener(ProxyHandler({})).open(url) as response:
         response.read()
 

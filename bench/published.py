@@ -16,7 +16,6 @@ ROOT = Path(__file__).resolve().parent.parent
 RESULTS = ROOT / "bench" / "results"
 README = ROOT / "README.md"
 PAGE = ROOT / "docs" / "reference" / "performance.md"
-COSTS = PAGE.with_name("costs.md")
 
 Data = dict[str, Any]
 

@@ -88,7 +88,7 @@ def _start(engine: str, directory: Path, stack: ExitStack) -> str:
         stack.enter_context(open_shared(directory / "queue", "sync"))
         return "queue"
     address = f"127.0.0.1:{unused_port()}"
-    serve = f"telha_queue.cli serve --path queue --create --grpc {address} --http none"
+    serve = f"telha_queue.cli serve --path queue --create --grpc {address} --http none --anonymous"
     programs = Programs(directory)
     stack.enter_context(programs.running(serve, is_ready=lambda: address in programs.log.read_text()))
     return address

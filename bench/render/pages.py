@@ -42,10 +42,10 @@ def _sections() -> dict[Path, dict[str, list[str]]]:
     }
     return {
         published.README: {"headline": overview.headline()},
-        published.COSTS: {"features": features.costs(read("features"))},
         published.PAGE: {
             "application": overview.application(),
             "batching": batching.summary(read("batching")),
+            "features": features.costs(read("features")),
             "reaction": results["reaction"],
             "others": overview.other_results(),
         },
