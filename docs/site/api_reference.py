@@ -15,7 +15,7 @@ from sphinx.ext.napoleon import Config, GoogleDocstring
 from sphinx.util.logging import getLogger
 
 import telha_queue
-from tests.compat.public_api import PRIVATE_CONSTRUCTORS, is_sequence_method, python_facts
+from tests.compat.public_api import PRIVATE_CONSTRUCTORS, python_facts
 
 # Compiled properties have no annotations at run time.
 STUB_TYPES = {
@@ -59,11 +59,6 @@ def format_signature(
     return re.sub(r"\*(args|kwargs): P(?=[,)])", r"*\1: P.\1", signature), returns
 
 
-def skip_member(app: Sphinx, what: str, name: str, value: object, skip: bool, options: object) -> bool | None:
-    """Omit a named tuple's `count` and `index`, also where they are overridden."""
-    return True if is_sequence_method(value) else None
-
-
 def link_by_name(app: Sphinx, env: BuildEnvironment, node: Element, label: Element) -> Element | None:
     """Link a name such as `Queue.get` or `LeaseConflict` to its entry in whichever module documents it."""
     name = re.sub(r"^telha_queue\.([a-z_]+\.)*", "", node["reftarget"])
@@ -95,6 +90,5 @@ def setup(app: Sphinx) -> None:
     """Register the extension."""
     app.connect("autodoc-process-docstring", convert_docstring)
     app.connect("autodoc-process-signature", format_signature)
-    app.connect("autodoc-skip-member", skip_member)
     app.connect("missing-reference", link_by_name)
     app.connect("env-check-consistency", check_complete)
