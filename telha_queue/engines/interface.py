@@ -94,7 +94,7 @@ class Capabilities(NamedTuple):
     durable: bool
     """Jobs survive a restart."""
     single_owner: bool
-    """This process has a queue directory open, which no other can open meanwhile."""
+    """This process has a queue directory open, which no other can open meanwhile. The engine is a `RocksEngine`."""
     native_keeper: bool = False
     """`renewer` is supported, so a native thread can renew leases on the system clock without the GIL."""
     wakes_when_due: bool = False

@@ -146,7 +146,7 @@ class _CountingEngine:
 
         A call that fails a job is never direct, so the methods below still count those.
         """
-        if not hasattr(type(self._engine), "direct_calls"):
+        if not self._engine.capabilities.single_owner:
             return None
         function, store, _ = self._engine.direct_calls()
         return function, store, lambda keys: self._throughput.completed(keys)  # `watch` may replace the counter
@@ -157,7 +157,7 @@ class _CountingEngine:
         return job
 
     def complete_and_lease(self, token: Any, *args: Any) -> Any:
-        if hasattr(type(self._engine), "counted_complete_and_lease"):
+        if self._engine.capabilities.single_owner:
             keys, next_job = self._engine.counted_complete_and_lease(token, *args)
         else:
             keys, next_job = [token.scope or b""], self._engine.complete_and_lease(token, *args)
