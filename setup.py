@@ -25,6 +25,7 @@ import shutil
 import subprocess
 import sys
 import sysconfig
+import tomllib
 from contextlib import suppress
 from pathlib import Path
 
@@ -323,12 +324,29 @@ def discard_stale_cpp(ext: Extension) -> None:
         cpp.unlink()
 
 
+def long_description() -> str:
+    """Return the README for PyPI, where a relative link or image would be broken. It needs the repository's address."""
+    readme = Path("README.md").read_text(encoding="utf-8")
+    project = tomllib.loads(Path("pyproject.toml").read_text(encoding="utf-8"))["project"]
+    repository = project.get("urls", {}).get("Repository")
+    if repository is None:
+        return readme
+
+    def absolute(link: re.Match[str]) -> str:
+        view = "raw" if link["text"].startswith("!") else "blob"
+        return f"{link['text']}({repository.rstrip('/')}/{view}/v{project['version']}/{link['path']})"
+
+    return re.sub(r"(?P<text>!?\[[^]]*\])\((?P<path>[^#:)][^:)]*)\)", absolute, readme)
+
+
 if __name__ == "__main__":
     if not (TARGET.startswith("linux") or IS_MACOS or IS_WINDOWS):
         sys.exit(f"telha-queue: {TARGET} is not supported; use Linux, macOS or Windows, for example in a VM")
     names = [name for name in MODULES if name not in OMITTED and os.environ.get("TELHA_COMPILE") != "0"]
     compiler = {"compiler": "mingw32"} if os.name == "nt" else {}
     setup(
+        long_description=long_description(),
+        long_description_content_type="text/markdown",
         ext_modules=[extension(name) for name in names],
         cmdclass={"build_ext": BuildExt, "bdist_wheel": BuildWheel},
         options={"build": {"build_base": BUILD}, "build_ext": {"parallel": os.cpu_count(), **compiler}},

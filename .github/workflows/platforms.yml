@@ -133,6 +133,13 @@ jobs:
             echo "::error::to publish, start the workflow on the tag of its version, not on $GITHUB_REF_NAME"
             exit 1
           fi
+      - name: Require the repository's address, without which the README's links are broken on PyPI
+        if: inputs.publish
+        run: |
+          if ! grep -q '^Project-URL: Repository' <(tar -xOf dist/*.tar.gz --wildcards '*/PKG-INFO'); then
+            echo "::error::to publish, set Repository in the table [project.urls] of pyproject.toml"
+            exit 1
+          fi
 
   publish: # the only job that can obtain PyPI's token, so it runs none of the project's code
     if: inputs.publish

@@ -1,8 +1,9 @@
-"""How setup.py chooses a RocksDB and a profile, with a stand-in for the script that builds the bundled RocksDB."""
+"""How setup.py chooses a RocksDB and a profile, and describes the package. A stand-in builds the bundled RocksDB."""
 
 from __future__ import annotations
 
 import os
+import re
 import subprocess
 import sys
 import warnings
@@ -167,3 +168,17 @@ def test_training_workload_keeps_its_backlog_and_finishes_the_rest(tmp_path: Pat
     with Queue.open(tmp_path / "queue") as queue:
         counts = queue.counts()
     assert (counts[JobState.PENDING], counts[JobState.LEASED]) == (2 * train.BACKLOG_PER_ROUND, 0)
+
+
+@pytest.mark.quick
+def test_description_links_to_the_tag_in_the_repository(build) -> None:
+    readme = (SETUP.parent / "README.md").read_text() + "[here](#top) [elsewhere](https://example.org/a)"
+    Path("README.md").write_text(readme)
+    Path("pyproject.toml").write_text('[project]\nversion = "1.2.3"\n')
+    assert build.long_description() == readme
+
+    Path("pyproject.toml").write_text('[project]\nversion = "1.2.3"\nurls.Repository = "https://example.org/queue/"\n')
+    description = build.long_description()
+    assert "(https://example.org/queue/raw/v1.2.3/docs/images/dashboard-overview.png)" in description
+    assert "[retention](https://example.org/queue/blob/v1.2.3/docs/guides/deployment.md#retention)" in description
+    assert re.findall(r"\]\((?!https://example.org/queue/)(.*?)\)", description) == ["#top", "https://example.org/a"]
