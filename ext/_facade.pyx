@@ -22,7 +22,7 @@ from telha_queue._internal._codec cimport JobRecord
 
 from time import monotonic
 
-from telha_queue.facade.running_jobs import require_not_erased
+from telha_queue.facade.running_jobs import check_enqueue
 from telha_queue.facade.running_jobs import running as _running
 
 cdef extern from *:
@@ -430,7 +430,7 @@ cdef class QueueBase:
             None if unique is None else self._exact_now_us
         )
         if _running_job(None) is not None:
-            require_not_erased(scope)
+            check_enqueue(self, scope, (job,))
         if key not in self._named_scopes and _scope_name(scope) is not None:
             self._store_scope_name(key, scope.name)
         record = self._engine.enqueue(key, job, now_us)

@@ -12,7 +12,7 @@ from cache.cache cimport LOCK_NONE, LOCK_OTHER, JobId, List, MutexLock, Outcome,
 from ops.admission cimport Admission, count_updates, may_need_admission
 from ops.enqueue cimport stage_new_jobs
 from ops.new_job cimport NewJobView, collect_dependencies, collect_idempotency_rows, collect_unique_rows
-from ops.unique cimport encode_unique_row
+from ops.unique cimport encode_unique_row, records_unique_key
 from ops.update cimport JobUpdate, find_leased, free_reserved_slots, stage_updates, update_jobs
 from record.command cimport RETRY, Command
 from record.keys cimport JOB_ID_BYTES, PENDING, key_state
@@ -90,7 +90,7 @@ cdef inline Status transact(
             key_locks.add()[0] = lock_id_of(row_keys.at(i).at(j)[0])
         collect_unique_rows(txn.groups[i].scope, txn.jobs + txn.groups[i].first, txn.groups[i].count, &unique_rows)
         collect_dependencies(txn.jobs + txn.groups[i].first, txn.groups[i].count, &ids)
-    _collect_retried_unique_rows(store, txn, &unique_rows)
+    _collect_updated_unique_rows(store, txn, &unique_rows)
     for i in range(unique_rows.size()):
         key_locks.add()[0] = lock_id_of(unique_rows.at(i)[0])
     if key_locks.size() > 0:
@@ -166,16 +166,18 @@ cdef inline Status _replay_transaction(
     return status
 
 
-cdef inline void _collect_retried_unique_rows(
+cdef inline void _collect_updated_unique_rows(
     Store* store, const Transaction* txn, List[string]* unique_rows
 ) noexcept nogil:
-    """Append the unique row keys of the jobs to be retried. Unique keys are immutable, so this needs no job locks."""
+    """Append the unique row keys that the updates may take. A dead job's key is immutable, so this locks no job."""
     cdef const JobUpdate* update
     cdef Row row
     cdef RecordView job
     cdef size_t i
     for i in range(txn.updates_count):
         update = txn.updates + i
+        if records_unique_key(&update.command) and update.scope != NULL:
+            encode_unique_row(update.scope, update.command.worker_id, unique_rows.add())
         if update.command.operation != RETRY:
             continue
         if update.known_key == NULL or not get_job(store, update.known_key, &row).ok():

@@ -9,22 +9,19 @@ from libc.string cimport memcmp, memcpy
 from libcpp.string cimport string
 
 from cache.cache cimport Outcome, PendingChanges, UniqueKeyOwner, append_bytes, assign_bytes
-from record.command cimport CANCEL, COALESCE, EXPIRE, CoalescedFields, Command, make_command
-from record.keys cimport COMPLETED, DEAD, ID_TEXT_BYTES, JOB_ID_BYTES, LEASED, PENDING, SCOPE_BYTES, format_job_id
+from record.command cimport CANCEL, COALESCE, EXPIRE, RECORD_OUTCOME, CoalescedFields, Command, make_command
+from record.keys cimport (
+    COMPLETED, DEAD, ID_TEXT_BYTES, JOB_ID_BYTES, LEASED, PENDING, SCOPE_BYTES, format_job_id, key_state,
+)
 from record.record cimport Bytes, RecordView, Row, equal, is_nil, nil
-from record.transitions cimport is_expired
+from record.transitions cimport UNTIL_DONE, UNTIL_LEASED, is_expired
 from storage.rocksdb cimport PinnableSlice, Slice, WriteBatch
 from storage.storage cimport (
     CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT, PAYLOADS, UNIQUE, Status, status_corrupt, status_of, status_rejected,
 )
-from store.apply cimport MAX_INLINE_BYTES, apply_decoded, put_without_event
+from store.apply cimport MAX_INLINE_BYTES, apply_command, apply_decoded, put_without_event
 from store.lookup cimport find_locked, get_value
 from store.store cimport Store, decode_row, slice_of, slice_of_bytes
-
-# How long a job owns its key. Any greater value is a timestamp. Must match telha_queue/job.py.
-cdef enum:
-    UNTIL_LEASED = 1
-    UNTIL_DONE = 2
 
 # What to do when another job owns the key. Must match telha_queue/job.py.
 cdef enum OnConflict:
@@ -225,6 +222,31 @@ cdef inline Status retry_with_unique_key(
     if status.ok() or is_free:
         status = apply_decoded(store, row, &job, command, now_us, batch, updated)
     if status.ok() and is_free:
+        put_unique_key(store, row_key, updated.row, batch, pending)
+    return status
+
+
+cdef inline bint records_unique_key(const Command* command) noexcept nogil:
+    """Whether a command gives a unique key to a job that it records as dead."""
+    return command.operation == RECORD_OUTCOME and command.worker_id.size > 0 and command.continuation.size > 0
+
+
+cdef inline Status record_with_unique_key(
+    Store* store, const Row& row, const Command* command, int64_t now_us, WriteBatch* batch, PendingChanges* pending,
+    Outcome* updated
+) noexcept nogil:
+    """Apply such a command. Must match `become_last_owner` in telha_queue/engines/rules/keys.py."""
+    cdef RecordView owner
+    cdef Row owner_row
+    cdef string row_key
+    cdef bint is_free
+    cdef Status status
+    encode_unique_row(row.key(), command.worker_id, &row_key)
+    status = find_key_owner(store, row.key(), row_key, command.worker_id, now_us, pending, &owner_row, &owner)
+    is_free = status.code == CODE_NOT_FOUND
+    if status.ok() or is_free:
+        status = apply_command(store, row, command, now_us, batch, updated)
+    if status.ok() and is_free and (owner_row.is_null() or key_state(owner_row.key()) in (COMPLETED, DEAD)):
         put_unique_key(store, row_key, updated.row, batch, pending)
     return status
 

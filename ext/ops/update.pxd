@@ -9,6 +9,7 @@ from libc.string cimport memcmp
 from cache.cache cimport JobId, List, MutexLock, Outcome, PendingChanges
 from ops.dependencies cimport retry_job
 from ops.limits cimport apply_cost, stage_cost
+from ops.unique cimport record_with_unique_key, records_unique_key
 from record.command cimport CANCEL, COMPLETE, FAIL, RECORD_OUTCOME, RELEASE, RESCHEDULE, RETRY, Command, Operation
 from record.keys cimport DEAD, JOB_ID_BYTES, LEASED, PENDING, SCOPE_BYTES, State
 from record.record cimport Row, is_nil
@@ -157,7 +158,7 @@ cdef inline bint stage_updates(
     """Stage updates to locked jobs and fill in their outcomes. Returns True if none was rejected.
 
     `out` must have `n` outcomes, initialized with the rows from `find_leased`. With `atomic`, stops at the first
-    rejection. Retries require `pending` and the extra locks that `transact` takes; other callers pass NULL.
+    rejection. Updates that take a unique key require `pending` and the locks of `transact`; other callers pass NULL.
 
     Once the repeats exceed their limit, it rejects the remaining updates, and the caller must refuse the whole call.
     """
@@ -168,6 +169,10 @@ cdef inline bint stage_updates(
         out.at(i).status = _current_row(store, updates, i, has_duplicates, out, &row)
         if out.at(i).status.ok() and updates[i].command.operation == RETRY:
             out.at(i).status = retry_job(store, row, &updates[i].command, now_us, batch, pending, out.at(i))
+        elif out.at(i).status.ok() and pending != NULL and records_unique_key(&updates[i].command):
+            out.at(i).status = record_with_unique_key(
+                store, row, &updates[i].command, now_us, batch, pending, out.at(i)
+            )
         elif out.at(i).status.ok():
             out.at(i).status = apply_command(store, row, &updates[i].command, now_us, batch, out.at(i))
             if not is_nil(updates[i].command.external_result) and out.at(i).status.ok():

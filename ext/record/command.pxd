@@ -49,8 +49,8 @@ cdef struct CoalescedFields:
 
 cdef struct Command:
     Operation operation
-    Bytes worker_id
-    uint64_t lease_generation
+    Bytes worker_id  # RECORD_OUTCOME: the unique key of a job that dies, or empty
+    uint64_t lease_generation  # RECORD_OUTCOME: the unique_until of that key
     int64_t ttl_us
     Bytes detail
     Bytes continuation  # RECORD_OUTCOME: the dead_reason, or empty to complete the job

@@ -13,7 +13,7 @@ from record.backoff cimport Policy, add_duration_us, backoff_us, count_failed_at
 from record.command cimport (
     APPLIED, CANCEL, CAUSE_CRASH, CAUSE_TIMEOUT, CHECKPOINT, COALESCE, COMPLETE, EXPIRE, EXTEND, FAIL,
     INVALID_TRANSITION, LEASE, LEASE_CONFLICT, LINK, NOT_DUE, PROGRESS, REAP, RECLAIM, RECORD_OUTCOME, RELEASE,
-    RESCHEDULE, RESET, RESTORE, SETTLE, STATS, Command, TransitionEvent,
+    RESCHEDULE, RESET, RESTORE, RETRY, SETTLE, STATS, Command, TransitionEvent,
 )
 from record.keys cimport COMPLETED, DEAD, LEASED, PENDING, State
 from record.record cimport Bytes, NewEvent, RecordView, encode, equal, is_nil, nil, text
@@ -78,7 +78,9 @@ cdef inline int step(
         return _set_reaped(after, now_us, policy, emitted) if _owns_lease(after, command) else LEASE_CONFLICT
     if command.operation == RECORD_OUTCOME:
         return _record_outcome(after, command, now_us, emitted)
-    return _retry(after, command, now_us, emitted)
+    if command.operation == RETRY:
+        return _retry(after, command, now_us, emitted)
+    return INVALID_TRANSITION
 
 
 cdef inline int _lease(
@@ -254,6 +256,12 @@ cdef enum DependencyPolicy:
     POLICY_PROCEED = 2
 
 
+# How long a job owns its unique key. Any greater value is a timestamp. Must match telha_queue/job.py.
+cdef enum:
+    UNTIL_LEASED = 1
+    UNTIL_DONE = 2
+
+
 cdef inline int _retry(
     RecordView* job, const Command* command, int64_t now_us, TransitionEvent* emitted
 ) noexcept nogil:
@@ -324,6 +332,11 @@ cdef inline int _record_outcome(
         _set_completed(job, command)
         job.not_before = -1
         return _set_event(emitted, now_us, b"completed", command.detail)
+    if command.worker_id.size > 0:
+        if not is_nil(job.unique_key) or command.lease_generation not in (UNTIL_LEASED, UNTIL_DONE):
+            return INVALID_TRANSITION
+        job.unique_key = command.worker_id
+        job.unique_until = <int64_t>command.lease_generation
     set_waits_for(job, job.waits_for, command.not_before)
     if equal(command.continuation, text(b"cancelled")):
         return _cancel(job, command, now_us, emitted)

@@ -65,6 +65,8 @@ class JobBase:
     _task: AnyTask
     """None only in a `Job` that the application has constructed."""
     _lost: Any
+    _confirmed_us: int
+    """The queue's time before the last read that found the lease current, or 0. Any thread may set it."""
     _resources: Any
     _workflow: Any
     """The `Replay` of a running workflow."""

@@ -30,3 +30,8 @@ def require_not_erased(scope: Scope) -> None:
         for job in lost_jobs():
             if job.scope == scope:
                 job._require_stored()
+
+
+def check_enqueue(queue: object, scope: Scope, jobs: object) -> None:
+    """Check the jobs that a handler enqueues."""
+    require_not_erased(scope)
