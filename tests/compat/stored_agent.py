@@ -1,10 +1,12 @@
-"""Record agent runs that stopped midway: `python -m tests.compat.stored_agent`.
+"""Record agent runs that stopped midway: `python -m tests.compat.stored_agent NAME`.
 
-Release 0.6.0 wrote `stored/format_1_agent`. Never regenerate it, or change these runs. Its workflow has finished two
-gathered runs. A third has made two requests and called two tools in parallel, and stopped in its last tool.
+Release 0.6.0 wrote `stored/format_1_agent`. Release 0.8.0 wrote `stored/format_1_agent_layouts`, which has `layouts`
+beside the prompt. Never regenerate them, or change these runs. The workflow has finished two gathered runs. A third has
+made two requests and called two tools in parallel, and stopped in its last tool.
 """
 
 import asyncio
+import sys
 
 from pydantic_ai import Agent, ModelResponse, TextPart, ToolCallPart
 from pydantic_ai.models.function import FunctionModel
@@ -53,4 +55,4 @@ def record(queue):
 
 
 if __name__ == "__main__":
-    write_recording(STORED / "format_1_agent", record)
+    write_recording(STORED / sys.argv[1], record)

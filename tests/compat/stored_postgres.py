@@ -42,8 +42,26 @@ def dump(server, schema, *options):
     return re.sub(r"(?m)^(--.*|\\.*|)\n", "", text).replace(schema, PLACEHOLDER)
 
 
+def dump_without_secret(server):
+    server.execute(f"UPDATE {PLACEHOLDER}.access_tokens SET csrf_secret = %s", [bytes(32)])
+    return dump(server, PLACEHOLDER)
+
+
 def load(server, schema, text):
     server.execute(text.replace(PLACEHOLDER, schema))
+
+
+def rows_of(text):
+    """Return the part of a dump that fills the tables and sets the sequences."""
+    return re.search(r"(?ms)^INSERT INTO .*^SELECT pg_catalog\.setval.*?\n", text)[0]
+
+
+def read_dump(recording):
+    """Return a recording's SQL. One named `postgres_N_SUBJECT` may have only rows, for the tables of `postgres_N`."""
+    if (recording / "queue.sql").exists():
+        return (recording / "queue.sql").read_text()
+    text = read_dump(recording.with_name(recording.name.rpartition("_")[0]))
+    return text.replace(rows_of(text), (recording / "rows.sql").read_text())
 
 
 def record(server, target):
@@ -61,9 +79,8 @@ def record(server, target):
         start(queue, "just leased")  # its lease is stored beside the record until the next write
         queue.announce_worker(**WORKER)
         Tokens(queue).create("reader", [ACME], [Permission.READ])  # only a hash is stored
-        server.execute(f"UPDATE {PLACEHOLDER}.access_tokens SET csrf_secret = %s", [bytes(32)])  # record no secret
         target.mkdir(exist_ok=True)
-        (target / "queue.sql").write_text(dump(server, PLACEHOLDER))
+        (target / "queue.sql").write_text(dump_without_secret(server))
         stored_queue.save_contents(queue, target)
 
 

@@ -13,7 +13,7 @@ from telha_queue import App, AsyncFlow, Flow, connect
 from telha_queue.schedules import set_schedule
 from telha_queue.testing import START_US, ManualClock, WorkerLost, run_due
 from telha_queue.workflows import send_signal
-from tests.compat.stored_postgres import PLACEHOLDER, dump
+from tests.compat.stored_postgres import PLACEHOLDER, dump_without_secret
 from tests.compat.stored_queue import ACME, CONFIG, STORED, write_recording
 from tests.postgres.servers import Server
 
@@ -101,13 +101,18 @@ def record_interrupted(queue):
             run_due(queue, [doubling.task], lost_at=lost_at)
 
 
-def write_schema(target, *recorders):
-    target.mkdir()
+def record_dump(*recorders):
+    """Return the dump of a PostgreSQL queue that the functions have filled."""
     with Server() as server:
         with connect(server.url(schema=PLACEHOLDER), config=CONFIG, clock=ManualClock(START_US)) as queue:
             for recorder in recorders:
                 recorder(queue)
-        (target / "queue.sql").write_text(dump(server, PLACEHOLDER))
+        return dump_without_secret(server)
+
+
+def write_schema(target, *recorders):
+    target.mkdir()
+    (target / "queue.sql").write_text(record_dump(*recorders))
 
 
 if __name__ == "__main__":

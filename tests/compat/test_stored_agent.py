@@ -2,11 +2,12 @@
 
 import pytest
 
+from telha_queue.errors import NotEnded
 from telha_queue.testing import run_due
 from tests.compat import test_stored_workflows
 
 app = test_stored_workflows.app
-pytestmark = pytest.mark.parametrize("app", ["format_1_agent"], indirect=True)
+WITH_LAYOUTS = ["format_1_agent_layouts", "postgres_5_workflows"]
 
 
 def resume(app, effects, **changes):
@@ -14,16 +15,25 @@ def resume(app, effects, **changes):
 
     chat = declare(app, effects, **changes)
     [job] = app.queue.list(kinds="chat")
-    run_due(app.queue, app.tasks)
+    run_due(app.queue, [chat.task])
     return chat.handle(job.job_id).result(0)
 
 
+@pytest.mark.parametrize("app", ["format_1_agent", *WITH_LAYOUTS], indirect=True)
 def test_stored_run_makes_only_its_remaining_calls(app):
     assert resume(app, effects := []) == ["hello", "olá", "help ORDER STOCK REFUND"]
     assert effects == ["refund", "request"]
 
 
+@pytest.mark.parametrize("app", ["format_1_agent"], indirect=True)
 def test_stored_run_notices_another_prompt(app, caplog):
     assert resume(app, effects := [], prompt="changed")[2] == "changed ORDER STOCK REFUND"
     assert effects == ["refund", "request"]
     assert "has another prompt than its stored run" in caplog.text
+
+
+@pytest.mark.parametrize("app", WITH_LAYOUTS, indirect=True)
+def test_stored_run_with_layouts_refuses_another_prompt(app):
+    with pytest.raises(NotEnded, match="StepMismatch: agent 'support' has another prompt"):
+        resume(app, effects := [], prompt="changed")
+    assert effects == []

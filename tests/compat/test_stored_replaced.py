@@ -1,23 +1,25 @@
 """A stored job that a newer one has replaced does not run again."""
 
-import shutil
-
 import pytest
 
-from telha_queue import JobState, Queue
+from telha_queue import JobState
 from telha_queue.search import JobFilter
-from tests.compat.stored_queue import ACME, CONFIG, STORED
+from tests.compat import test_stored_workflows
+from tests.compat.stored_queue import ACME
 
-pytestmark = pytest.mark.quick
+app = test_stored_workflows.app
+KINDS = "leased", "dead"
 
 
-def test_stored_replaced_jobs_give_way(tmp_path):
-    directory = shutil.copytree(STORED / "format_1_replaced/queue", tmp_path / "queue")
-    with Queue.open(directory, CONFIG, create=False) as queue:
-        jobs = {(job.kind, job.payload): job for job in queue.list(ACME)}
-        for kind in "leased", "dead":
-            assert jobs[kind, b"old"].replaced_by == jobs[kind, b"new"].job_id
-        assert queue.release(jobs["leased", b"old"]).dead_reason == "cancelled"
-        assert queue.bulk("retry", JobFilter(ACME), actor="test").done == 0
-        assert [job.payload for job in queue.list(ACME, state=JobState.PENDING)] == [b"new"] * 2
-        assert not queue.fsck().findings
+@pytest.mark.parametrize(
+    "app", [pytest.param("format_1_replaced", marks=pytest.mark.quick), "postgres_5_workflows"], indirect=True
+)
+def test_stored_replaced_jobs_give_way(app):
+    queue = app.queue
+    jobs = {(job.kind, job.payload): job for job in queue.list(ACME, kinds=KINDS)}
+    for kind in KINDS:
+        assert jobs[kind, b"old"].replaced_by == jobs[kind, b"new"].job_id
+    queue.reap_expired()
+    assert queue.get(ACME, jobs["leased", b"old"].job_id).dead_reason == "cancelled"
+    assert queue.bulk("retry", JobFilter(ACME, kinds=KINDS), actor="test").done == 0
+    assert [job.payload for job in queue.list(ACME, state=JobState.PENDING, kinds=KINDS)] == [b"new"] * 2

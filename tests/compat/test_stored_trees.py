@@ -8,12 +8,12 @@ from tests.compat import test_stored_workflows
 from tests.compat.stored_queue import ACME
 from tests.compat.stored_trees import declare, make_gathers_large
 
-pytestmark = pytest.mark.quick
-
 app = test_stored_workflows.app
 
 
-@pytest.mark.parametrize("app", ["format_1_trees"], indirect=True)
+@pytest.mark.parametrize(
+    "app", [pytest.param("format_1_trees", marks=pytest.mark.quick), "postgres_5_workflows"], indirect=True
+)
 def test_stored_trees_are_shown_and_finish(app, monkeypatch):
     make_gathers_large(monkeypatch)
     sharing, large = declare(app, effects := [])

@@ -25,7 +25,7 @@ from tests.compat import (
     stored_overlap,
     stored_waits,
 )
-from tests.compat.stored_postgres import load
+from tests.compat.stored_postgres import load, read_dump
 from tests.compat.stored_queue import ACME, CONFIG, STORED
 from tests.compat.stored_workflows import declare, declare_interrupted
 from tests.owners import end_owners
@@ -35,11 +35,11 @@ from tests.owners import end_owners
 def app(request, tmp_path):
     """An app on a copy of the named recording."""
     recording, fixture = STORED / request.param, request.getfixturevalue
-    if (recording / "queue.sql").exists():
-        load(fixture("postgres"), fixture("postgres_schema"), (recording / "queue.sql").read_text())
-        location = fixture("postgres_url")
-    else:
+    if (recording / "queue").exists():
         location = shutil.copytree(recording / "queue", tmp_path / "queue")
+    else:
+        load(fixture("postgres"), fixture("postgres_schema"), read_dump(recording))
+        location = fixture("postgres_url")
     with closing(App(location, scope=ACME, config=CONFIG)) as app:
         yield app
         assert not app.queue.fsck().findings
@@ -146,8 +146,9 @@ def test_stored_order_of_a_loop_and_undelivered_value_are_replayed(app):
     assert (handle.result(0), saved) == ([2, 1, 0], [])
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("app", ["format_1_order"], indirect=True)
+@pytest.mark.parametrize(
+    "app", [pytest.param("format_1_order", marks=pytest.mark.quick), "postgres_5_workflows"], indirect=True
+)
 @pytest.mark.parametrize("has_changed", [False, True])
 def test_stored_order_of_outcomes_is_replayed(app, has_changed):
     first, winner = stored_order.MIRRORS
@@ -156,6 +157,7 @@ def test_stored_order_of_outcomes_is_replayed(app, has_changed):
     handle = download.handle(app.queue.list(ACME, kinds="download")[0].job_id)
     for field in "caller", "events", "alike", "spared", "is_marker", "layouts":
         assert any(getattr(step, field) for step in handle.steps()), field
+    assert "asyncio events" in [step.name for step in handle.steps()]
     handle.signal("end", True)
     run_due(app.queue, app.tasks)
     assert called == []
