@@ -35,6 +35,7 @@ from telha_queue.server.http.errors import error_response, job_error_response
 from telha_queue.server.http.methods import MethodMiddleware, on_unrouted_method
 from telha_queue.server.http.models import violations_text
 from telha_queue.server.http.proxy import prefix_of
+from telha_queue.server.http.threads import RequestThreads
 from telha_queue.server.pages.site import Site
 from telha_queue.server.session import SessionFactory
 from telha_queue.server.settings import ServerSettings
@@ -51,14 +52,16 @@ def make_app(sessions: SessionFactory, exposure: Exposure, settings: ServerSetti
     """Build the application. Routes obtain the caller's session from `session_of`."""
     site = Site(sessions, settings.workers)
     mcp_endpoint = _load_mcp_endpoint()
+    threads = RequestThreads()
     app = FastAPI(
         title="telha-queue",
         version=__version__,
         description=_DESCRIPTION,
         openapi_url=None,
-        lifespan=lambda _: _lifespan(site, mcp_endpoint),
+        lifespan=lambda _: _lifespan(site, mcp_endpoint, threads),
     )
-    app.state.auth = Authenticator(sessions, exposure)
+    app.state.threads = threads
+    app.state.auth = Authenticator(sessions, exposure, threads)
     app.state.site = site
     app.state.settings = settings
     app.state.streams = output.OutputStreams(settings.max_connections)
@@ -79,9 +82,10 @@ def make_app(sessions: SessionFactory, exposure: Exposure, settings: ServerSetti
 
 
 @asynccontextmanager
-async def _lifespan(site: Site, mcp_endpoint: McpEndpoint | None) -> AsyncIterator[None]:
-    """Run the dashboard sampler and the MCP session manager while the server is up."""
+async def _lifespan(site: Site, mcp_endpoint: McpEndpoint | None, threads: RequestThreads) -> AsyncIterator[None]:
+    """Run the requests' threads, the dashboard sampler and the MCP session manager while the server is up."""
     async with AsyncExitStack() as stack:
+        stack.callback(threads.close)
         await stack.enter_async_context(site.running())
         if mcp_endpoint is not None:
             await stack.enter_async_context(mcp_endpoint.running())

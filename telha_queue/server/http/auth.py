@@ -5,14 +5,12 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable
-from typing import Annotated
 
-from fastapi import Depends
-from starlette.concurrency import run_in_threadpool
 from starlette.requests import Request
 
 from telha_queue.errors import InvalidArgument, TooBusy, short_repr
 from telha_queue.server.address import Exposure
+from telha_queue.server.http.threads import RequestThreads
 from telha_queue.server.session import Session, SessionFactory
 from telha_queue.wire.headers import token_of
 
@@ -31,9 +29,10 @@ def cookie_name(request: Request) -> str:
 class Authenticator:
     """Opens sessions for one listener. Available as `app.state.auth`."""
 
-    def __init__(self, sessions: SessionFactory, exposure: Exposure) -> None:
+    def __init__(self, sessions: SessionFactory, exposure: Exposure, threads: RequestThreads) -> None:
         self.sessions = sessions
         self.exposure = exposure
+        self._threads = threads
         self.is_closing = False
         """True once shutdown has begun. Streaming responses then end."""
 
@@ -45,16 +44,16 @@ class Authenticator:
         """Return the caller's session. Raises Unauthenticated, or TooBusy during shutdown."""
         if self.is_closing:
             raise TooBusy("this server is stopping")
-        token, cookie = token_of(request.headers), request.cookies.get(cookie_name(request))
+        token = token_of(request.headers)
         # An anonymous server ignores the cookie, which can only be left over from an earlier server at this port.
-        if token is None and cookie is not None and not self.sessions.admits_anonymous(self.exposure):
-            token = cookie
+        if token is None and request.cookies and not self.sessions.admits_anonymous(self.exposure):
+            token = request.cookies.get(cookie_name(request))
         return self.sessions.open(token, self.exposure)
 
     async def session_async(self, request: Request) -> Session:
         """Like `session`, but does not block the event loop while a database is unreachable."""
         if self.sessions.tokens.storage.is_networked:
-            return await run_in_threadpool(self.session, request)
+            return await self._threads.run(self.session, request)
         return self.session(request)  # Too cheap for the thread pool.
 
 
@@ -70,10 +69,6 @@ async def authenticate(request: Request) -> Session:
         request.scope[_SESSION] = await request.app.state.auth.session_async(request)
     session: Session = request.scope[_SESSION]
     return session
-
-
-CurrentSession = Annotated[Session, Depends(authenticate)]
-"""Route parameter type that injects the caller's session."""
 
 
 def refuse_repeats(names: Iterable[str], repeatable: Collection[str]) -> None:

@@ -11,7 +11,6 @@ from starlette.responses import JSONResponse
 from telha_queue.errors import InvalidArgument
 from telha_queue.render import describe, scopes
 from telha_queue.server.http import models
-from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import KIND_RULE, Filter, Kind
 from telha_queue.server.http.route import ApiRoute
@@ -54,7 +53,7 @@ class BulkRequest(models.RequestBody):
 
 
 @router.post("/retry", response_model=models.BulkResult)
-def bulk_retry(session: CurrentSession, body: BulkRequest) -> JSONResponse:
+def bulk_retry(session: Session, body: BulkRequest) -> JSONResponse:
     """Requeue the dead jobs that match a filter, and reset their attempt counts.
 
     Requires `read:work_item` and `write:work_item`.
@@ -63,13 +62,13 @@ def bulk_retry(session: CurrentSession, body: BulkRequest) -> JSONResponse:
 
 
 @router.post("/cancel", response_model=models.BulkResult)
-def bulk_cancel(session: CurrentSession, body: BulkRequest) -> JSONResponse:
+def bulk_cancel(session: Session, body: BulkRequest) -> JSONResponse:
     """Cancel the pending and leased jobs that match a filter. Requires `read:work_item` and `write:work_item`."""
     return _run(session, "cancel", body)
 
 
 @router.post("/archive", response_model=models.BulkResult)
-def bulk_archive(session: CurrentSession, body: BulkRequest) -> JSONResponse:
+def bulk_archive(session: Session, body: BulkRequest) -> JSONResponse:
     """Archive the completed and dead jobs that match a filter. Requires `read:work_item` and `write:work_item`."""
     return _run(session, "archive", body)
 

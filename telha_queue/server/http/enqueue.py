@@ -19,7 +19,6 @@ from telha_queue.render import describe, scopes
 from telha_queue.scope import Scope
 from telha_queue.server.denial_log import DENIAL_LOG
 from telha_queue.server.http import models
-from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors, status_of
 from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.session import Session, serve_call
@@ -49,7 +48,7 @@ DUPLICATE_RESPONSE: dict[str, Any] = {"model": models.Stored, "description": "A 
     status_code=201,
     responses=openapi_errors(404, 409, 413, 429) | {200: DUPLICATE_RESPONSE},
 )
-def enqueue(session: CurrentSession, body: Item) -> JSONResponse:
+def enqueue(session: Session, body: Item) -> JSONResponse:
     """Enqueue a job.
 
     Returns 201 for a new job, or 200 with the existing job that has the same idempotency key or unique key.
@@ -66,7 +65,7 @@ def enqueue(session: CurrentSession, body: Item) -> JSONResponse:
 
 
 @router.post("/bulk/enqueue", response_model=models.EnqueueOutcomes, responses=openapi_errors(404, 409, 413, 429))
-def bulk_enqueue(session: CurrentSession, items: Items, atomic: Atomic = True) -> JSONResponse:
+def bulk_enqueue(session: Session, items: Items, atomic: Atomic = True) -> JSONResponse:
     """Enqueue up to 1,000 jobs, and return one outcome for each, in order.
 
     If any item is rejected, nothing is stored, unless `atomic` is false. Requires `enqueue`.

@@ -9,9 +9,9 @@ from starlette.responses import JSONResponse
 from telha_queue.errors import InvalidArgument
 from telha_queue.render import parse, scopes
 from telha_queue.server.http import models
-from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.route import ApiRoute
+from telha_queue.server.session import Session
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["queue"], responses=openapi_errors())
 
@@ -38,7 +38,7 @@ class Erased(BaseModel):
 
 
 @router.post("/erase", response_model=Erased)
-def erase(session: CurrentSession, body: EraseRequest) -> JSONResponse:
+def erase(session: Session, body: EraseRequest) -> JSONResponse:
     """Permanently delete a scope's jobs, archive, steps, output, schedules, settings and name.
 
     It can take minutes. If it is interrupted, repeat it. Requires `admin` and all scopes.

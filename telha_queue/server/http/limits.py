@@ -11,21 +11,21 @@ from telha_queue.job import Exact
 from telha_queue.queue import MAX_LIST
 from telha_queue.render import limits, overrides, parse
 from telha_queue.server.http import models
-from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.route import ApiRoute
+from telha_queue.server.session import Session
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["limits"], responses=openapi_errors())
 
 
 @router.get("/limits", response_model=models.Limits)
-def list_limits(session: CurrentSession) -> JSONResponse:
+def list_limits(session: Session) -> JSONResponse:
     """List the limits that can apply to the caller's scopes. Requires `read:work_item` or `lease`."""
     return JSONResponse({"limits": [limits.as_json_of(limit) for limit in session.limits()]})
 
 
 @router.post("/limits", response_model=models.Limits)
-def set_limit(session: CurrentSession, body: models.NewLimit) -> JSONResponse:
+def set_limit(session: Session, body: models.NewLimit) -> JSONResponse:
     """Create a limit, or replace the one with this name. Jobs that are already leased keep running.
 
     Requires `admin`.
@@ -42,15 +42,13 @@ def set_limit(session: CurrentSession, body: models.NewLimit) -> JSONResponse:
 
 
 @router.post("/limits/remove", response_model=models.Removed)
-def remove_limit(session: CurrentSession, body: models.LimitName) -> JSONResponse:
+def remove_limit(session: Session, body: models.LimitName) -> JSONResponse:
     """Remove a limit, with its overrides and cooldowns. Requires `admin`."""
     return JSONResponse({"removed": session.remove_limit(body.name)})
 
 
 @router.get("/limits/usage", response_model=models.LimitUsage)
-def limit_usage(
-    session: CurrentSession, name: str, max_keys: Annotated[int, Query(ge=1, le=MAX_LIST)] = 100
-) -> JSONResponse:
+def limit_usage(session: Session, name: str, max_keys: Annotated[int, Query(ge=1, le=MAX_LIST)] = 100) -> JSONResponse:
     """List a limit's keys in use: those with a cooldown, oversized jobs or a full backlog, then the busiest.
 
     Requires `read:work_item`.
@@ -60,7 +58,7 @@ def limit_usage(
 
 @router.get("/limits/overrides", response_model=models.Overrides)
 def list_overrides(
-    session: CurrentSession,
+    session: Session,
     name: str,
     limit: Annotated[int, Query(ge=1, le=MAX_LIST)] = 100,
     after: Annotated[str | None, Query(description="The `next` cursor of the previous page.")] = None,
@@ -70,20 +68,20 @@ def list_overrides(
 
 
 @router.post("/limits/overrides", status_code=204)
-def set_override(session: CurrentSession, body: models.NewOverride) -> Response:
+def set_override(session: Session, body: models.NewOverride) -> Response:
     """Give one key of a limit its own numbers, replacing its previous override. Returns 204. Requires `admin`."""
     session.set_limit_override(body.name, **_key_of(body), **body.rules())
     return Response(status_code=204)
 
 
 @router.post("/limits/overrides/remove", response_model=models.Removed)
-def remove_override(session: CurrentSession, body: models.LimitKey) -> JSONResponse:
+def remove_override(session: Session, body: models.LimitKey) -> JSONResponse:
     """Return one key to its limit's numbers. Requires `admin`."""
     return JSONResponse({"removed": session.remove_limit_override(body.name, **_key_of(body))})
 
 
 @router.post("/limits/cooldown", status_code=204)
-def cool_down(session: CurrentSession, body: models.NewCooldown) -> Response:
+def cool_down(session: Session, body: models.NewCooldown) -> Response:
     """Lease no job of one key of a limit for a time. This replaces the key's cooldown. Returns 204.
 
     Requires `admin`.
@@ -97,13 +95,13 @@ def _key_of(body: models.LimitKey) -> dict[str, Any]:
 
 
 @router.get("/weights", response_model=models.Weights)
-def list_weights(session: CurrentSession) -> JSONResponse:
+def list_weights(session: Session) -> JSONResponse:
     """List the fairness weights other than 1. Requires `read:work_item`."""
     return JSONResponse({"weights": [limits.weight_json(*entry) for entry in session.weights().items()]})
 
 
 @router.post("/weights", response_model=models.Weights)
-def set_weight(session: CurrentSession, body: models.NewWeight) -> JSONResponse:
+def set_weight(session: Session, body: models.NewWeight) -> JSONResponse:
     """Set the number of consecutive leases that a scope gets in its turn under fair leasing. Requires `admin`."""
     session.set_weight(parse.scope_of(body.scope), body.weight)
     return list_weights(session)

@@ -28,6 +28,8 @@ from telha_queue.server.sockets import listen
 
 MAX_HEADER_BYTES = 64 * 1024
 MAX_HEADER_LINES = 256
+_JOINED_BODY_BYTES = 64 * 1024
+"""A larger body is not copied just to share a write with its headers."""
 _STREAM_GRACE_SECS = 0.5
 _CLOSE_POLL_SECS = 0.1
 _END_OF_HEADERS = re.compile(rb"\n\r?\n")
@@ -95,7 +97,7 @@ class HttpListener:
         self._server.config.timeout_graceful_shutdown = grace_secs  # type: ignore[assignment]  # a float works too
         self._server.should_exit = True
         if self._thread is not None:
-            # AnyIO may keep a cancelled request waiting for its thread, and the loop waits for that request.
+            # AnyIO may keep a cancelled stream or MCP call waiting for its thread, and the loop waits for that.
             self._thread.join(min(grace_secs + _CANCEL_SECS, threading.TIMEOUT_MAX))
         if self._file is not None:
             self._file.remove()
@@ -145,8 +147,28 @@ def _is_delivered(transport: asyncio.Transport) -> bool:
     return transport.get_write_buffer_size() == 0 and unacknowledged_bytes(sock) in (0, None)
 
 
+def _has_short_body(response: h11.Response) -> bool:
+    """False for a stream, whose client must get the headers at once."""
+    fields = response.headers.raw_items()
+    return any(name == b"content-length" and int(value) <= _JOINED_BODY_BYTES for name, value in fields)
+
+
 class _BoundedConnection(h11.Connection):
-    """Checks the request headers before parsing them. h11 limits their size only while they are incomplete."""
+    """Checks the request headers before parsing them. h11 limits their size only while they are incomplete.
+
+    It also sends a short response in one write, which saves a packet and wakes the client only once.
+    """
+
+    _unsent_headers = b""
+
+    def send(self, event: Any) -> Any:
+        data = super().send(event)
+        if type(event) is h11.Response and _has_short_body(event):
+            self._unsent_headers = data
+            return b""
+        if self._unsent_headers:
+            data, self._unsent_headers = self._unsent_headers + (data or b""), b""
+        return data
 
     def next_event(self) -> Any:
         if self.their_state is h11.IDLE:

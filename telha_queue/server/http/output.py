@@ -18,11 +18,12 @@ from starlette.types import Receive, Scope, Send
 from telha_queue.errors import JobError
 from telha_queue.facade.hints import HintedPauses
 from telha_queue.output import MAX_POSITION, Item, OutputDiscarded, OutputReader, Reset, json_line
-from telha_queue.server.http.auth import CurrentSession, session_of
+from telha_queue.server.http.auth import session_of
 from telha_queue.server.http.errors import job_error_response, openapi_errors
 from telha_queue.server.http.methods import IS_HEAD
 from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.http.work_items import JobId, find_job
+from telha_queue.server.session import Session
 from telha_queue.server.wait_limiter import WaitLimiter
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1/work-items", tags=["work items"])
@@ -47,7 +48,7 @@ class OutputStreams:
 @router.get("/{job_id}/output", response_class=Response, responses=openapi_errors(404) | {200: _EVENTS_RESPONSE})
 def output(
     request: Request,
-    session: CurrentSession,
+    session: Session,
     job_id: JobId,
     after: Annotated[int, Query(ge=0, le=MAX_POSITION, description="Start after this position.")] = 0,
     follow: Annotated[bool, Query(description="`false` ends the stream after the stored output.")] = True,

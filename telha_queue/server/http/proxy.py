@@ -24,7 +24,9 @@ def public_scope(request: Request, is_https: bool) -> Scope:
 
 def prefix_of(request: Request) -> str:
     """Return the prefix that proxies removed, such as `/telha`, or "". It is escaped and cannot name another host."""
-    segments = re.split(r"/|,\s*", ",".join(request.headers.getlist("x-forwarded-prefix")))
+    if not (prefixes := request.headers.getlist("x-forwarded-prefix")):
+        return ""
+    segments = re.split(r"/|,\s*", ",".join(prefixes))
     return "".join(f"/{quote(each, '%@:+=', 'latin-1')}" for each in segments if each not in ("", ".", ".."))
 
 

@@ -13,11 +13,11 @@ from telha_queue.job import Exact, is_prefix
 from telha_queue.render import counts, pauses
 from telha_queue.render.internal import without_internal
 from telha_queue.server.http import models
-from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import KIND_RULE, Kind, scope_of, selected_scopes
 from telha_queue.server.http.paging import PageRows, Start, paged
 from telha_queue.server.http.route import ApiRoute
+from telha_queue.server.session import Session
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["queue"])
 
@@ -29,7 +29,7 @@ ScopeName = Annotated[
 
 @router.get("/counts", response_model=models.Counts, responses=openapi_errors())
 def count(
-    session: CurrentSession,
+    session: Session,
     scope: ScopeName = None,
     by_kind: Annotated[bool, Query(description="Include per-kind counts for each scope.")] = False,
     start: Start = 0,
@@ -58,7 +58,7 @@ def count(
 
 @router.get("/ready", response_model=models.Ready, responses=openapi_errors())
 def ready_count(
-    session: CurrentSession,
+    session: Session,
     scope: ScopeName = None,
     kind: Kinds = [],  # noqa: B006  # FastAPI copies it
     start: Start = 0,
@@ -76,13 +76,13 @@ def ready_count(
 
 
 @router.get("/paused", response_model=models.Pauses, responses=openapi_errors())
-def paused(session: CurrentSession) -> JSONResponse:
+def paused(session: Session) -> JSONResponse:
     """List active pauses. Requires `read:work_item`."""
     return JSONResponse({"paused": [pauses.as_json_of(pause) for pause in session.paused()]})
 
 
 @router.post("/pause", response_model=models.Pauses, responses=openapi_errors())
-def pause(session: CurrentSession, body: models.What) -> JSONResponse:
+def pause(session: Session, body: models.What) -> JSONResponse:
     """Pause leasing for a scope, a kind, or a kind in one scope.
 
     Jobs that are already leased keep running. A pause that matches no job is stored too, and the response warns of it.
@@ -97,7 +97,7 @@ def pause(session: CurrentSession, body: models.What) -> JSONResponse:
 
 
 @router.post("/resume", response_model=models.Resumed, responses=openapi_errors())
-def resume(session: CurrentSession, body: models.What) -> JSONResponse:
+def resume(session: Session, body: models.What) -> JSONResponse:
     """Remove the pause with exactly this scope and kind; `duration_secs` is rejected. Requires `write:work_item`."""
     if body.duration_secs is not None:
         raise InvalidArgument("duration_secs applies only to a pause; omit it to resume now")

@@ -10,6 +10,7 @@ import asyncio
 import ipaddress
 from collections.abc import Callable, Iterable
 from contextlib import suppress
+from functools import lru_cache
 from typing import Any
 
 from starlette.requests import Request
@@ -110,11 +111,13 @@ class RequestGuard:
 
     async def _read_body(self, request: Request, upload: _Upload) -> bytes:
         """Read the whole body or raise a JobError. PayloadTooLarge is raised before reading, if possible."""
-        length = request.headers.get("content-length", "0")
-        if length == "0" and "transfer-encoding" not in request.headers:
+        length, is_chunked = request.headers.get("content-length", "0"), "transfer-encoding" in request.headers
+        if length == "0" and not is_chunked:
             return b""
-        limit_bytes = await self._limit_bytes(request)
         size_bytes = int(length) if length.isdigit() else 0
+        limit_bytes = min(self._max_bytes, MAX_UNAUTHENTICATED_BYTES)
+        if (is_chunked or size_bytes > limit_bytes) and await self._is_authenticated(request):
+            limit_bytes = self._max_bytes
         body = bytearray()
         try:
             async with asyncio.timeout(self._body_secs):
@@ -141,12 +144,12 @@ class RequestGuard:
                     await upload.read()
         await send({"type": "http.response.body"})
 
-    async def _limit_bytes(self, request: Request) -> int:
+    async def _is_authenticated(self, request: Request) -> bool:
         try:
             await self._auth.session_async(request)
         except Unauthenticated:
-            return min(self._max_bytes, MAX_UNAUTHENTICATED_BYTES)
-        return self._max_bytes
+            return False
+        return True
 
 
 class _Upload:
@@ -206,6 +209,7 @@ def _host_name(request: Request) -> str:
     return host[1:].partition("]")[0] if host.startswith("[") else host.partition(":")[0].lower()
 
 
+@lru_cache(maxsize=16)
 def _is_ip_address(name: str) -> bool:
     """Return whether `name` is an IP literal, which DNS rebinding cannot affect."""
     try:

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
+import inspect
 import json
 import re
 from collections.abc import Callable, Coroutine
+from functools import wraps
 from typing import Any, get_origin
 
 from fastapi.routing import APIRoute
 from pydantic.fields import FieldInfo
-from starlette.concurrency import run_in_threadpool
 from starlette.exceptions import HTTPException
 from starlette.requests import Request
 from starlette.responses import Response
@@ -18,6 +19,7 @@ from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.server.http import json_body
 from telha_queue.server.http.auth import authenticate, check_parameters, refuse_repeats
 from telha_queue.server.http.json_body import Path, Role
+from telha_queue.server.http.threads import threads_of
 
 _INLINE_BYTES = 4096
 """A larger body is parsed in a thread, so that it does not delay other requests."""
@@ -31,7 +33,15 @@ _ROLES: dict[Path, Role] = {
 
 
 class ApiRoute(APIRoute):
-    """Authenticates, checks the names of the query parameters, and only then lets FastAPI read the body."""
+    """Authenticates, checks the names of the query parameters, and only then lets FastAPI read the body.
+
+    An endpoint is a `def` function whose parameter `session` gets the caller's session. It runs in a thread.
+    """
+
+    def __init__(self, path: str, endpoint: Callable[..., Any], **options: Any) -> None:
+        # Some versions of FastAPI build the route again from its endpoint when they include a router.
+        is_wrapped = inspect.iscoroutinefunction(endpoint)
+        super().__init__(path, endpoint if is_wrapped else _in_thread(endpoint), **options)
 
     def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
         """Wrap FastAPI's handler."""
@@ -43,8 +53,9 @@ class ApiRoute(APIRoute):
 
         async def handle(request: Request) -> Response:
             await authenticate(request)
-            check_parameters(request.query_params, allowed)
-            refuse_repeats((name for name, _ in request.query_params.multi_items()), repeatable)
+            if request.scope["query_string"]:
+                check_parameters(request.query_params, allowed)
+                refuse_repeats((name for name, _ in request.query_params.multi_items()), repeatable)
             bounded = _BoundedRequest(request.scope, request.receive)
             content_type = request.headers.get("content-type") or None
             # Versions of FastAPI without that attribute read a body without a content type as JSON.
@@ -56,13 +67,30 @@ class ApiRoute(APIRoute):
         return handle
 
 
+def _in_thread(endpoint: Callable[..., Response]) -> Callable[..., Coroutine[Any, Any, Response]]:
+    """Give an endpoint its session and a thread, at a small part of the cost of FastAPI's `Depends` and thread pool."""
+    signature = inspect.signature(endpoint, eval_str=True)
+    takes_request = "request" in signature.parameters
+
+    @wraps(endpoint)
+    async def call(request: Request, **arguments: Any) -> Response:
+        if takes_request:
+            arguments["request"] = request
+        return await threads_of(request).run(endpoint, session=await authenticate(request), **arguments)
+
+    parameters = [inspect.Parameter("request", inspect.Parameter.POSITIONAL_OR_KEYWORD, annotation=Request)]
+    parameters += (each for each in signature.parameters.values() if each.name not in ("request", "session"))
+    call.__signature__ = signature.replace(parameters=parameters)  # type: ignore[attr-defined]
+    return call
+
+
 class _BoundedRequest(Request):
     async def json(self) -> Any:
         body = await self.body()
         try:
             if len(body) <= _INLINE_BYTES:
                 return json_body.parse(body, _role_of)
-            return await run_in_threadpool(json_body.parse, body, _role_of)
+            return await threads_of(self).run(json_body.parse, body, _role_of)
         except InvalidArgument as error:  # FastAPI replaces the message of any other exception.
             raise HTTPException(400, str(error)) from None
         except json.JSONDecodeError as error:

@@ -19,7 +19,6 @@ from telha_queue.schedules.listing import find_schedules, read_schedules
 from telha_queue.schedules.record import MAX_NAME_BYTES
 from telha_queue.scope import Scope
 from telha_queue.server.http import models
-from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import scope_of
 from telha_queue.server.http.paging import PageRows, Start, paged
@@ -150,9 +149,7 @@ class NewSchedule(ScheduleChanges):
 
 
 @router.get("", response_model=Schedules)
-def list_schedules(
-    session: CurrentSession, scope: ScopeName = None, start: Start = 0, limit: PageRows = None
-) -> JSONResponse:
+def list_schedules(session: Session, scope: ScopeName = None, start: Start = 0, limit: PageRows = None) -> JSONResponse:
     """List the periodic tasks and the stored schedules, with their next and last runs. `limit` pages the latter.
 
     Requires `read:work_item`.
@@ -166,13 +163,13 @@ def list_schedules(
 
 
 @router.get("/show", response_model=StoredSchedule, responses=openapi_errors(404))
-def show_schedule(session: CurrentSession, name: str, scope: ScopeName = None) -> JSONResponse:
+def show_schedule(session: Session, name: str, scope: ScopeName = None) -> JSONResponse:
     """Return a stored schedule with its payload. Requires `read:work_item`."""
     return _reply(session, schedules.get_schedule(session, _scope(session, scope), name))
 
 
 @router.post("", response_model=StoredSchedule, responses=_CHANGE_ERRORS)
-def add_schedule(session: CurrentSession, body: NewSchedule) -> JSONResponse:
+def add_schedule(session: Session, body: NewSchedule) -> JSONResponse:
     """Store a schedule. An existing name is a conflict; with `replace`, it needs the permissions of an edit.
 
     Requires `enqueue`.
@@ -184,7 +181,7 @@ def add_schedule(session: CurrentSession, body: NewSchedule) -> JSONResponse:
 
 
 @router.post("/edit", response_model=StoredSchedule, responses=_CHANGE_ERRORS)
-def edit_schedule(session: CurrentSession, body: ScheduleChanges) -> JSONResponse:
+def edit_schedule(session: Session, body: ScheduleChanges) -> JSONResponse:
     """Change some fields of a stored schedule. Requires `read:work_item`, `write:work_item` and `enqueue`."""
     scope, (job, timing) = _scope(session, body.scope), _given(body)
     return _reply(
@@ -193,13 +190,13 @@ def edit_schedule(session: CurrentSession, body: ScheduleChanges) -> JSONRespons
 
 
 @router.post("/pause", response_model=StoredSchedule, responses=_CHANGE_ERRORS)
-def pause_schedule(session: CurrentSession, body: ScheduleName) -> JSONResponse:
+def pause_schedule(session: Session, body: ScheduleName) -> JSONResponse:
     """Stop a stored schedule from creating jobs. Requires `read:work_item`, `write:work_item` and `enqueue`."""
     return _reply(session, schedules.pause_schedule(session, _scope(session, body.scope), body.name))
 
 
 @router.post("/resume", response_model=StoredSchedule, responses=_CHANGE_ERRORS)
-def resume_schedule(session: CurrentSession, body: ScheduleName) -> JSONResponse:
+def resume_schedule(session: Session, body: ScheduleName) -> JSONResponse:
     """Continue a paused or stopped schedule with its next tick.
 
     Requires `read:work_item`, `write:work_item` and `enqueue`.
@@ -208,7 +205,7 @@ def resume_schedule(session: CurrentSession, body: ScheduleName) -> JSONResponse
 
 
 @router.post("/run", response_model=models.WorkItem, status_code=201, responses=_CHANGE_ERRORS)
-def run_schedule(session: CurrentSession, body: ScheduleName) -> JSONResponse:
+def run_schedule(session: Session, body: ScheduleName) -> JSONResponse:
     """Enqueue a stored schedule's job now, and return that job.
 
     Requires `read:work_item`, `write:work_item` and `enqueue`.
@@ -218,7 +215,7 @@ def run_schedule(session: CurrentSession, body: ScheduleName) -> JSONResponse:
 
 
 @router.post("/remove", response_model=models.Removed, responses=openapi_errors(404, 409))
-def remove_schedule(session: CurrentSession, body: ScheduleName) -> JSONResponse:
+def remove_schedule(session: Session, body: ScheduleName) -> JSONResponse:
     """Delete a stored schedule. The jobs that it has created stay.
 
     Requires `read:work_item`, `write:work_item` and `enqueue`.

@@ -22,7 +22,6 @@ from telha_queue.render.workflows import wait_of
 from telha_queue.repair import predict_outcomes_by_id
 from telha_queue.scope import Scope
 from telha_queue.server.http import models
-from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import KIND_RULE, Kind, Listing, key_of, keyed_page
 from telha_queue.server.http.route import ApiRoute
@@ -58,7 +57,7 @@ class RetriedWorkItem(models.WorkItem):
 
 
 @router.get("", response_model=models.WorkItems, responses=openapi_errors())
-def list_work_items(session: CurrentSession, query: Annotated[ListQuery, Query()]) -> JSONResponse:
+def list_work_items(session: Session, query: Annotated[ListQuery, Query()]) -> JSONResponse:
     """List jobs, ordered by scope, state, priority and age, or search them newest first.
 
     `newest`, and each parameter that implies it, makes the request a search. A search examines at most 10,000 jobs per
@@ -70,7 +69,7 @@ def list_work_items(session: CurrentSession, query: Annotated[ListQuery, Query()
 
 
 @router.get("/{job_id}", response_model=models.WholeWorkItem, responses=openapi_errors(404))
-def show(session: CurrentSession, job_id: JobId) -> JSONResponse:
+def show(session: Session, job_id: JobId) -> JSONResponse:
     """Get a job with its payload, headers and event trail. Requires `read:work_item`."""
     job = find_job(session, job_id)
     document = describe.as_json(job, job.scope, job.payload) | framework_tasks.task_json(framework_tasks.task_of(job))
@@ -83,7 +82,7 @@ def show(session: CurrentSession, job_id: JobId) -> JSONResponse:
     response_class=Response,
     responses=openapi_errors(404) | {200: BINARY_RESPONSE, 204: _EMPTY_RESPONSE},
 )
-def result(session: CurrentSession, job_id: JobId) -> Response:
+def result(session: Session, job_id: JobId) -> Response:
     """Download a job's result. Returns 204 if it has none. That of a Celery task is only a summary.
 
     Requires `read:work_item`.
@@ -92,7 +91,7 @@ def result(session: CurrentSession, job_id: JobId) -> Response:
 
 
 @router.get("/{job_id}/waiting", response_model=models.WaitReasons, responses=openapi_errors(404))
-def why_waiting(session: CurrentSession, job_id: JobId) -> JSONResponse:
+def why_waiting(session: Session, job_id: JobId) -> JSONResponse:
     """List why a job has not started (`wait_reasons`), and what keeps a free worker from leasing it (`waiting`).
 
     Requires `read:work_item`.
@@ -103,7 +102,7 @@ def why_waiting(session: CurrentSession, job_id: JobId) -> JSONResponse:
 
 @router.get("/{job_id}/dependents", response_model=models.WorkItems, responses=openapi_errors(404))
 def dependents(
-    session: CurrentSession,
+    session: Session,
     job_id: JobId,
     limit: Annotated[int, Query(ge=1, le=MAX_LIST)] = 100,
     after: Annotated[str | None, Query(description="The `next` cursor of the previous page.")] = None,
@@ -116,13 +115,13 @@ def dependents(
 
 
 @router.post("/{job_id}/retry", response_model=RetriedWorkItem, responses=openapi_errors(404, 409))
-def retry(session: CurrentSession, job_id: JobId) -> JSONResponse:
+def retry(session: Session, job_id: JobId) -> JSONResponse:
     """Requeue a dead job and reset its attempt count. Does not wait for the job to run. Requires `write:work_item`."""
     return retry_response(session, job_id, session.retry)
 
 
 @router.post("/{job_id}/cancel", response_model=models.WorkItem, responses=openapi_errors(404, 409))
-def cancel(session: CurrentSession, job_id: JobId, body: models.Cancellation | None = None) -> JSONResponse:
+def cancel(session: Session, job_id: JobId, body: models.Cancellation | None = None) -> JSONResponse:
     """Cancel a pending or leased job. The lease holder gets LeaseConflict on its next call.
 
     Requires `write:work_item`.
@@ -132,7 +131,7 @@ def cancel(session: CurrentSession, job_id: JobId, body: models.Cancellation | N
 
 
 @router.post("/{job_id}/reschedule", response_model=models.WorkItem, responses=openapi_errors(404, 409))
-def reschedule(session: CurrentSession, job_id: JobId, body: models.Rescheduling) -> JSONResponse:
+def reschedule(session: Session, job_id: JobId, body: models.Rescheduling) -> JSONResponse:
     """Change a pending job's priority, delay or both. Requires `write:work_item`."""
     return job_response(
         session.reschedule(*locate_job(session, job_id), priority=body.priority, delay_secs=body.delay_secs)

@@ -8,13 +8,13 @@ from starlette.responses import JSONResponse
 
 from telha_queue.render import workers
 from telha_queue.render.internal import without_internal
-from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import scope_of
 from telha_queue.server.http.models import KindFilter, Paged
 from telha_queue.server.http.paging import PageRows, Start, paged
 from telha_queue.server.http.queue import ScopeName
 from telha_queue.server.http.route import ApiRoute
+from telha_queue.server.session import Session
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["workers"], responses=openapi_errors())
 
@@ -50,9 +50,7 @@ class Workers(Paged):
 
 
 @router.get("/workers", response_model=Workers)
-def list_workers(
-    session: CurrentSession, scope: ScopeName = None, start: Start = 0, limit: PageRows = None
-) -> JSONResponse:
+def list_workers(session: Session, scope: ScopeName = None, start: Start = 0, limit: PageRows = None) -> JSONResponse:
     """List the workers, busy or idle, and the kinds that have waiting jobs and no worker, which `limit` pages.
 
     Requires `read:work_item`.

@@ -14,7 +14,6 @@ from telha_queue.errors import InvalidArgument, PermissionDenied
 from telha_queue.model.workflow_rows import MAX_NAME_BYTES
 from telha_queue.render import parse, workflows
 from telha_queue.server.http import models
-from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.enqueue import DUPLICATE_RESPONSE, stored_response
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import scope_of
@@ -27,6 +26,7 @@ from telha_queue.server.http.work_items import (
     find_job,
     retry_response,
 )
+from telha_queue.server.session import Session
 from telha_queue.workflows import count_children, retry_from, send_signal
 from telha_queue.workflows.status import read_children, read_status, read_value
 
@@ -192,7 +192,7 @@ class NewSignal(models.RequestBody):
 
 @router.get("/steps", response_model=WorkflowSteps, responses=openapi_errors(404))
 def steps(
-    session: CurrentSession,
+    session: Session,
     job_id: JobId,
     start: Annotated[int, Query(ge=1, le=workflows.MAX_STEP, description=_START)] = 1,
     limit: Annotated[int, Query(ge=1, le=_MAX_STEPS)] = workflows.PAGE_STEPS,
@@ -209,7 +209,7 @@ def steps(
     response_class=Response,
     responses=openapi_errors(404) | {200: BINARY_RESPONSE, 204: {"description": "The step has no value."}},
 )
-def step_value(session: CurrentSession, job_id: JobId, number: StepNumber) -> Response:
+def step_value(session: Session, job_id: JobId, number: StepNumber) -> Response:
     """Download the JSON that a step returned or a wait received. Returns 204 if there is none.
 
     Requires `read:work_item`.
@@ -219,7 +219,7 @@ def step_value(session: CurrentSession, job_id: JobId, number: StepNumber) -> Re
 
 @router.get("/steps/{number}/children", response_model=WorkflowChildren, responses=openapi_errors(404))
 def children(
-    session: CurrentSession,
+    session: Session,
     job_id: JobId,
     number: StepNumber,
     start: Annotated[int, Query(ge=0, le=workflows.MAX_STEP, description=_START)] = 0,
@@ -235,7 +235,7 @@ def children(
 
 @router.get("/counts", response_model=WorkflowCounts, responses=openapi_errors(404))
 def counts(
-    session: CurrentSession,
+    session: Session,
     job_id: JobId,
     step: Annotated[str | None, Query(min_length=1, description="A gather's number or name. Defaults to all.")] = None,
 ) -> JSONResponse:
@@ -248,7 +248,7 @@ def counts(
 
 
 @router.post("/steps/{number}/retry", response_model=RetriedWorkItem, responses=openapi_errors(404, 409))
-def retry_from_step(session: CurrentSession, job_id: JobId, number: StepNumber) -> JSONResponse:
+def retry_from_step(session: Session, job_id: JobId, number: StepNumber) -> JSONResponse:
     """Requeue a dead workflow, so that this step and all later ones run again.
 
     Requires `read:work_item` and `write:work_item`.
@@ -262,7 +262,7 @@ def retry_from_step(session: CurrentSession, job_id: JobId, number: StepNumber) 
     status_code=201,
     responses=openapi_errors(404, 409, 413, 429) | {200: DUPLICATE_RESPONSE},
 )
-def signal(session: CurrentSession, job_id: JobId, body: NewSignal) -> JSONResponse:
+def signal(session: Session, job_id: JobId, body: NewSignal) -> JSONResponse:
     """Send a signal to a workflow, and return the job that delivers it.
 
     A caller that may not read is not told whether the workflow exists. If it does not, the returned job dies.

@@ -11,7 +11,6 @@ from typing import Any
 from urllib.parse import urlencode
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
-from starlette.concurrency import run_in_threadpool
 from starlette.requests import Request
 from starlette.responses import HTMLResponse, RedirectResponse, Response, StreamingResponse
 from starlette.routing import BaseRoute, Match, Mount, Route
@@ -31,6 +30,7 @@ from telha_queue.server.http.errors import status_of
 from telha_queue.server.http.methods import IS_HEAD
 from telha_queue.server.http.output import UNBUFFERED
 from telha_queue.server.http.proxy import prefix_of, route_path
+from telha_queue.server.http.threads import threads_of
 from telha_queue.server.pages import (
     bulk,
     copies,
@@ -205,7 +205,7 @@ class Site:
         self, page: Callable[[PageContext], ViewResult], *names: str
     ) -> Callable[[Request], Awaitable[Response]]:
         async def endpoint(request: Request) -> Response:
-            return await run_in_threadpool(self._respond, request, await request.body(), page, names)
+            return await threads_of(request).run(self._respond, request, await request.body(), page, names)
 
         return endpoint
 
@@ -285,12 +285,12 @@ class Site:
     async def _not_found(self, request: Request) -> Response:
         error = f"There is no page at {route_path(request)}"
         page = Page("error.html", {"title": "Page not found", "error": error}, 404)
-        return await run_in_threadpool(self._render_error, request, page)
+        return await threads_of(request).run(self._render_error, request, page)
 
     async def _live(self, request: Request) -> Response:
         params = params_of(request, await request.body())
         try:
-            await run_in_threadpool(session_of, request)
+            await threads_of(request).run(session_of, request)
         except JobError:
             return Response(status_code=204, headers=HEADERS)  # 204 stops EventSource from reconnecting.
         pauses = self._sessions.hinted_pauses()
@@ -306,7 +306,7 @@ class Site:
         if request.method == "POST":
             try:
                 self._csrf.check(request, params)
-                session = await run_in_threadpool(self._sessions.open, token, exposure)
+                session = await threads_of(request).run(self._sessions.open, token, exposure)
                 if not session.principal.may_read:
                     raise PermissionDenied("the dashboard needs a token with the permission read:work_item")
             except JobError as rejection:
@@ -324,7 +324,7 @@ class Site:
             if cookie_name(request) in request.cookies:  # or another tab has signed out already
                 self._csrf.check(request, params_of(request, await request.body()))
         except JobError as error:
-            return await run_in_threadpool(self._error_page, request, {}, error)
+            return await threads_of(request).run(self._error_page, request, {}, error)
         response = RedirectResponse(f"{prefix_of(request)}/", 303, HEADERS)
         if cookie_name(request) in request.cookies:  # another site's form arrives without it
             response.delete_cookie(cookie_name(request), path=prefix_of(request) or "/", httponly=True, samesite="lax")

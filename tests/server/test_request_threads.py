@@ -1,0 +1,87 @@
+"""The threads in which HTTP requests use the queue."""
+
+import asyncio
+import gc
+import threading
+import weakref
+from contextlib import closing
+from contextvars import ContextVar
+
+import pytest
+
+from telha_queue.server.http import threads
+from tests.polling import TIMEOUT_SECS, run_ready_tasks, wait_until
+from tests.server.conftest import ACME
+
+pytestmark = pytest.mark.quick
+
+
+@pytest.fixture
+def one_thread(monkeypatch):
+    monkeypatch.setattr(threads, "MAX_THREADS", 1)
+    with closing(threads.RequestThreads()) as pool:
+        yield pool
+
+
+def test_calls_beyond_the_limit_wait_and_can_be_cancelled(one_thread):
+    may_end, ran = threading.Event(), []
+
+    async def main():
+        calls = [one_thread.run(may_end.wait, TIMEOUT_SECS), *(one_thread.run(ran.append, name) for name in "ab")]
+        first, cancelled, last = map(asyncio.create_task, calls)
+        await run_ready_tasks()
+        cancelled.cancel()
+        may_end.set()
+        await asyncio.gather(first, last)
+
+    asyncio.run(main())
+    assert ran == ["b"]
+
+
+def test_call_sees_its_context_and_leaves_nothing_to_the_next(one_thread):
+    name = ContextVar("name")
+
+    async def main():
+        name.set("request")
+        await one_thread.run(name.set, "earlier call")
+        return await one_thread.run(name.get)
+
+    assert asyncio.run(main()) == "request"
+
+
+def test_failed_call_frees_its_arguments_without_the_collector(one_thread):
+    def fail(body):
+        raise KeyError
+
+    async def main(body):
+        with pytest.raises(KeyError):
+            await one_thread.run(fail, body.pop())
+
+    body = [set()]
+    reference = weakref.ref(body[0])
+    gc.disable()
+    try:
+        asyncio.run(main(body))
+        wait_until(lambda: reference() is None)
+    finally:
+        gc.enable()
+
+
+def test_slow_read_delays_no_other_request_and_threads_end_with_the_server(jobs, serve, http_client, dial, monkeypatch):
+    job, is_reading, may_end, readers = jobs.enqueue(ACME, "x"), threading.Event(), threading.Event(), []
+
+    def find(session, job_id):
+        readers.append(threading.current_thread())
+        is_reading.set()
+        may_end.wait(TIMEOUT_SECS)
+        return job
+
+    monkeypatch.setattr("telha_queue.server.http.work_items.find_job", find)
+    connection = dial(server := serve())
+    connection.sendall(f"GET /v1/work-items/{job.job_id} HTTP/1.1\r\nHost: localhost\r\n\r\n".encode())
+    assert is_reading.wait(TIMEOUT_SECS)
+    assert http_client(server=server).get("/v1/counts").status_code == 200
+    may_end.set()
+    assert str(job.job_id).encode() in connection.recv(65536)  # the body comes with the headers
+    server.listeners[-1].close(TIMEOUT_SECS)
+    wait_until(lambda: not readers[0].is_alive())
