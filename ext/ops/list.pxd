@@ -1,20 +1,22 @@
 """Lists jobs page by page. Takes no job locks."""
 
 from libc.stdint cimport int64_t
-from libc.string cimport memcmp, memcpy
+from libc.string cimport memcmp, memcpy, memset
 
-from cache.cache cimport KindFilter, List, Outcome
+from cache.cache cimport KindFilter, List, MutexLock, Outcome
 from ops.ready cimport ReadySet, find_ready
-from record.keys cimport JOB_ID_BYTES, KEY_BYTES, SCOPE_BYTES, STATE_PREFIX_BYTES, key_state, state_prefix
-from record.record cimport Bytes, RecordView, Row, archived_row_of, equal, is_nil, row_of
+from record.keys cimport (
+    JOB_ID_BYTES, KEY_BYTES, LEASED, PENDING, SCOPE_BYTES, STATE_PREFIX_BYTES, key_state, state_prefix,
+)
+from record.record cimport Bytes, RecordView, Row, archived_row_of, equal, is_nil, kind_of, row_of
 from storage.rocksdb cimport PinnableSlice, Slice
 from storage.storage cimport (
     ARCHIVE, CODE_CORRUPT, CODE_NOT_FOUND, CODE_UNSUPPORTED_VERSION, IDEMPOTENCY, IDS, Status,
 )
 from store.lease_order cimport decode_at, has_job_key, matches_kind
-from store.lookup cimport ID_ROW_BYTES, find_row, get_value
+from store.lookup cimport ID_ROW_BYTES, find_row, get_job, get_value
 from store.settlement_log cimport apply_settlement_log
-from store.store cimport CallGuard, Cursor, Store, bytes_of, decode_row
+from store.store cimport CallGuard, Cursor, Store, bytes_of, decode_row, is_signal
 
 cdef enum:
     ANY_STATE = -1
@@ -45,6 +47,8 @@ cdef inline Status list_jobs(Store* store, const PageRequest* page, List[Outcome
         status = find_ready(store, page.scope, page.kinds, page.ready_at_us, &ready)
     if not status.ok():
         return status
+    if _is_for_pending_signals(page):
+        return _list_pending_signals(store, page, out)
     if page.is_archived:
         cursor.set_source(ARCHIVE, NULL)
     else:
@@ -75,6 +79,66 @@ cdef inline Status list_jobs(Store* store, const PageRequest* page, List[Outcome
                     return status
         cursor.next()
     return cursor.status()
+
+
+cdef inline bint _is_for_pending_signals(const PageRequest* page) noexcept nogil:
+    if page.scope == NULL or page.state != PENDING or page.is_archived or page.kinds == NULL or page.kinds.count != 1:
+        return False
+    if not is_nil(page.group) or page.ready_at_us >= 0:
+        return False
+    return page.kinds.patterns[0].is_exact and is_signal(page.kinds.patterns[0].text)
+
+
+cdef inline Status _list_pending_signals(Store* store, const PageRequest* page, List[Outcome]* out) noexcept nogil:
+    """Read only the jobs in cache/signal_index.hpp. Requires a CallGuard."""
+    cdef char[KEY_BYTES] key
+    cdef MutexLock lock
+    cdef Row row
+    cdef RecordView job
+    cdef bint has_key
+    cdef Status status = _index_signals(store, page.scope)
+    memset(key, 0, KEY_BYTES)
+    if page.after != NULL:
+        memcpy(key, page.after, KEY_BYTES)
+    while status.ok() and out.size() < page.limit:
+        lock = MutexLock(store.mutex)
+        has_key = store.signals.advance(page.scope, key)
+        lock.unlock()
+        if not has_key:
+            break
+        status = get_job(store, key, &row)
+        if status.code == CODE_NOT_FOUND:
+            status = Status()
+        elif status.ok() and not decode_row(row.key(), row.value(), &job).ok():
+            store.corrupt_rows.fetch_add(1)
+        elif status.ok():
+            out.add().row = row
+            status = apply_settlement_log(store, &out.at(out.size() - 1).row)
+    return status
+
+
+cdef inline Status _index_signals(Store* store, const char* scope) noexcept nogil:
+    """Scan the unfinished jobs of a scope, unless it is indexed already."""
+    cdef Cursor rows
+    cdef MutexLock scan_lock = MutexLock(store.signals.scan_mutex)
+    cdef MutexLock lock = MutexLock(store.mutex)
+    if not store.signals.begin(scope):
+        return Status()
+    lock.unlock()
+    rows.skip_block_cache()
+    rows.open(store, scope, SCOPE_BYTES)
+    while next_in_state(store, &rows, ANY_STATE) and key_state(rows.key().data()) <= LEASED:
+        if is_signal(kind_of(bytes_of(rows.value()))):
+            lock.lock()
+            store.signals.update(row_of(rows.key().data(), bytes_of(rows.value())))
+            lock.unlock()
+        rows.next()
+    if not rows.status().ok():
+        lock.lock()
+        store.signals.abandon(scope)
+        lock.unlock()
+    scan_lock.unlock()
+    return rows.status()
 
 
 cdef inline void open_state(Store* store, const char* scope, int state, Cursor* cursor) noexcept nogil:

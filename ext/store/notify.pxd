@@ -25,6 +25,7 @@ cdef inline void notify_updated(Store* store, const Outcome* outcome) noexcept n
     store.cache_version.fetch_add(1)
     if store.scheduler.is_active():
         schedule_updated(store, outcome)
+    store.signals.update(outcome.row)
     store.windows.remove(outcome.row.key())
     if not outcome.old_row.is_null():
         store.windows.remove(outcome.old_row.key())
@@ -69,6 +70,7 @@ cdef inline void notify_enqueued(Store* store, const Outcome* job, uint64_t star
     may already have leased the job. The windows then cache only its key.
     """
     store.scopes.add(job.row.key())
+    store.signals.update(job.row)
     if store.scheduler.is_active():
         schedule_enqueued(store, job.row, start_version)
     _notify_pending(store, job.row, job.due_us, store.cache_version.load() == start_version)

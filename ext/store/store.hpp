@@ -21,6 +21,7 @@
 #include "cache/ready_window.hpp"
 #include "cache/scheduler.hpp"
 #include "cache/scopes.hpp"
+#include "cache/signal_index.hpp"
 #include "cache/timer_heap.hpp"
 #include "cache/waiters.hpp"
 #include "cache/write_barrier.hpp"
@@ -168,6 +169,7 @@ class Store : public StoreClock {
   Waiters waiters;
   KnownScopes scopes;
   ReadyWindows windows;
+  SignalIndex signals;
   Scheduler scheduler{&windows.pauses, &waiters};
   LeasedRows leased_rows{&jobs};
   TimerHeap lease_deadlines{kMaxCachedLeases};  // leased jobs by deadline, for the reaper
@@ -413,6 +415,7 @@ class Store : public StoreClock {
     windows.set_ready_limit(settings.window_jobs);
     reconstruct(&scheduler, &windows.pauses, &waiters);
     reconstruct(&scopes);
+    reconstruct(&signals);
     reconstruct(&observers.empty_ranges);
     group_commit_.reset();
     observers.invalidate();

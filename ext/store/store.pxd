@@ -7,13 +7,23 @@ from cache.cache cimport (
     CountDeltas, FinishedDeltas, FinishedWindows, JobCounts, JobLocks, KnownScopes, LeasedRows, List, Mutex, Outcome,
     ReadyWindows, Scheduler, TimerHeap, Waiters, WriteBarrier,
 )
-from record.record cimport Bytes, RecordView, decode, kOk, kUnsupportedVersion, matches_key
+from record.record cimport Bytes, RecordView, Row, decode, kOk, kUnsupportedVersion, matches_key
 from storage.rocksdb cimport ColumnFamilyHandle, Slice, Snapshot, WriteBatch
 from storage.storage cimport (
     CODE_UNSUPPORTED_VERSION, ColumnFamily, CurrentJobSettings, DataLoss, Database, OwnerLock, Settings, Status,
     WriteFailure,
     status_corrupt,
 )
+
+cdef extern from "cache/signal_index.hpp" namespace "telha" nogil:
+    bint is_signal "telha::SignalIndex::is_signal"(const Bytes& kind) noexcept
+
+    cdef cppclass SignalIndex:
+        Mutex scan_mutex
+        bint begin(const char* scope) noexcept
+        void abandon(const char* scope) noexcept
+        void update(const Row& row) noexcept
+        bint advance(const char* scope, char* key) noexcept
 
 cdef extern from "store/change_feed.hpp" namespace "telha" nogil:
     enum:
@@ -68,6 +78,7 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
         Waiters waiters
         KnownScopes scopes
         ReadyWindows windows
+        SignalIndex signals
         Scheduler scheduler
         LeasedRows leased_rows
         TimerHeap lease_deadlines

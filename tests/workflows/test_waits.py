@@ -11,7 +11,7 @@ import pytest
 from pydantic import BaseModel, Field, SecretStr, create_model, with_config
 from typing_extensions import TypedDict
 
-from telha_queue import JobState
+from telha_queue import JobSpec, JobState
 from telha_queue.config import SIGNAL_KIND, WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import IdempotencyConflict, InvalidArgument, InvalidTransition, JobNotFound
@@ -413,3 +413,20 @@ def test_accepted_signal_outlives_a_field_of_a_forbidding_model(queue):
     model = Refund
     run.signal("refund", {"cents": 6})
     assert run.result() == [5, 6]
+
+
+def test_wait_finds_its_undelivered_signal_without_reading_the_urgent_jobs(queue, clock, monkeypatch):
+    run, listed, list_jobs = Run(queue, lambda flow: flow.wait("go", timeout_secs=60)), [], type(queue).list
+
+    def spy(*args, **options):
+        listed.extend(page := list_jobs(*args, **options))
+        return page
+
+    run.run()
+    queue.enqueue_many(ACME, [JobSpec("urgent", priority=0)] * 300)
+    run.signal("go", "in time")
+    clock.advance(61)
+    monkeypatch.setattr(type(queue), "list", spy)
+    assert run.run(tasks=[]).state is JobState.PENDING
+    assert 0 < len(listed) < 50
+    assert run.result() == "in time"

@@ -17,6 +17,7 @@ from telha_queue.engines.interface import JobRecords, Kinds, ScopeNames
 from telha_queue.engines.postgres.base import EngineBase, placeholders
 from telha_queue.engines.postgres.failures import LOCK_NOT_AVAILABLE, sqlstate
 from telha_queue.engines.postgres.parameters import kind_bounds
+from telha_queue.engines.postgres.pending_signals import SIGNALS_ONLY, pending_signals
 from telha_queue.engines.postgres.ready_jobs import ReadyJobs
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
 from telha_queue.engines.postgres.scope_names import STORE_NAME
@@ -100,10 +101,14 @@ class Reads(EngineBase):
         states = [int(each) for each in JobState if state in (None, each)]
         sql = f"SELECT scope, state, place, {ROW_COLUMNS} FROM {{schema}}.list_jobs_v1({placeholders(1, 9)})"
         filters = archived, scope, states, kind_bounds(kinds), group and group.encode()
+        is_for_signals = kinds == SIGNALS_ONLY and state == JobState.PENDING and not archived and group is None
         jobs: JobRecords = []
         while wanted := limit - len(jobs):
             if ready_at_us is None:
-                rows = self.database.read(sql, (*filters, *position, wanted))
+                found = None
+                if position[:2] == (scope, JobState.PENDING) and is_for_signals:
+                    found = pending_signals(self.database, position[0], position[2], wanted)
+                rows = self.database.read(sql, (*filters, *position, wanted)) if found is None else found
             else:
                 place = position[2] if position[1] == JobState.PENDING else _AFTER_ALL_PLACES
                 ready = ReadyJobs(self.database, ready_at_us)
