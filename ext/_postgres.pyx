@@ -16,6 +16,7 @@ from python.values cimport (
 )
 from record.backoff cimport Policy
 from record.command cimport APPLIED, FAIL, LEASE, Command
+from record.fences cimport abridged_row, is_only_checked
 from record.record cimport (
     Bytes, NewEvent, RecordView, decode, encode_row, equal, is_nil, kOk, row_of, stored_cost, text,
 )
@@ -247,10 +248,10 @@ cdef class JobWrites:
         cdef string value
         cdef const char* reason = NULL
         cdef const RecordView* view
-        cdef const RecordView* previous = NULL  # its row stays alive in _replaced
         cdef char[keys.KEY_BYTES] key
         cdef LeaseToken token
         cdef Row row
+        cdef Row previous = None
         cdef JobRecord record
         cdef dict records = {}
         last_command = self
@@ -269,20 +270,25 @@ cdef class JobWrites:
             if result is not None:  # as in `with_result`
                 c_command.result_bytes = len(result)
                 c_command.result = _optional(None if <size_t>len(result) > max_inline_bytes else result)
-            if previous == NULL or not equal(previous.kind, view.kind):
+            if previous is None or not equal(_view_of(previous.job).kind, view.kind):
                 policy = read_policy(policy_of(row.job.kind))
-            last_command, previous = command, view
+            last_command, previous = command, row
             c_command.worker_id, c_command.lease_generation = token.worker, token.lease_generation
+            record = JobRecord.__new__(JobRecord)
+            record._source = row.job._source
+            records[row.id] = record
+            if is_only_checked(view, &c_command, now_us):
+                record._row = abridged_row(key, view)
+                self.checked.append(self._pack_version(row))
+                continue
             value.clear()
             if step_and_encode(view, &c_command, max(now_us, row.moved_at), &policy, &value) != APPLIED:
                 return None
             if decode(value.data(), value.size(), &after, &reason) != kOk:
                 return None
             keys.patch_state(key, after.state)
-            record = JobRecord.__new__(JobRecord)
-            record._row, record._source = row_of(key, _span(value.data(), value.size())), row.job._source
+            record._row = row_of(key, _span(value.data(), value.size()))
             JobWrites.update(self, row, record, c_command.operation == FAIL)
-            records[row.id] = record
             if after.has_dependents > 0 and (after.state == keys.COMPLETED or after.state == keys.DEAD):
                 self.releases[row.id] = now_us
         return list(records.values())

@@ -14,6 +14,7 @@ from telha_queue.engines.interface import DataWrite, JobRecords, JobUpdate, NewJ
 from telha_queue.errors import InvalidArgument, PayloadTooLarge, short_repr
 from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord, JobSpec, Lease
+from telha_queue.model.fences import fence
 from telha_queue.model.postponed_rows import PAYLOADS_FAMILY
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.scope import Scope
@@ -52,6 +53,17 @@ def outcome_command(
         continuation=(dead_reason or "").encode(),
         not_before=None if not_before is None else check.integer("not_before", not_before, 1, MAX_TIME_US),
     )
+
+
+def fence_update(lease: JobRecord | Lease, resets_attempts: bool = False) -> JobUpdate:
+    """Return the update that lets a transaction commit only while a lease is held.
+
+    Its resulting record may be abridged, unless it resets the attempts, which rewrites the job.
+    """
+    held = token(lease)
+    if resets_attempts:
+        return JobUpdate(held.scope, held.job_id, Command(Operation.RESET, held.worker_id, held.lease_generation))
+    return JobUpdate(held.scope, held.job_id, fence(held.worker_id, held.lease_generation))
 
 
 class WriteSet(NamedTuple):
@@ -247,6 +259,10 @@ class Transaction:
     def delete(self, family: str, key: bytes) -> None:
         """Delete a key if it exists."""
         self._add_put(DataWrite(row_key(family, key), None))
+
+    def _fence(self, lease: JobRecord | Lease, resets_attempts: bool = False) -> None:
+        """Like `extend`, but usually without rewriting the job. See `fence_update`."""
+        self._add_change(fence_update(lease, resets_attempts))
 
     def _add_fenced(
         self, lease: JobRecord | Lease, operation: Operation, result: bytes | None = None, **fields: Any

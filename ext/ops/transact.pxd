@@ -15,6 +15,7 @@ from ops.new_job cimport NewJobView, collect_dependencies, collect_idempotency_r
 from ops.unique cimport encode_unique_row, records_unique_key
 from ops.update cimport JobUpdate, find_leased, free_reserved_slots, stage_updates, update_jobs
 from record.command cimport RETRY, Command
+from record.fences cimport abridged_row, is_fence
 from record.keys cimport JOB_ID_BYTES, PENDING, key_state
 from record.record cimport Bytes, RecordView, Row, is_nil
 from storage.rocksdb cimport PinnableSlice, WriteBatch
@@ -124,6 +125,7 @@ cdef inline Status transact(
     if is_accepted and status.ok():
         status = _stage_groups(store, txn, &row_keys, has_duplicate_keys, &pending, &admission, now_us, batch, enqueued)
         _stage_data(store, txn, batch)
+        _abridge_fences(txn, updated)
     if admission.is_active():
         admission.end_staging(status.ok() and is_accepted)
     if status.ok() and is_accepted and batch.Count() > 0:
@@ -264,6 +266,18 @@ cdef inline void _stage_data(Store* store, const Transaction* txn, WriteBatch* b
             )
 
 
+cdef inline void _abridge_fences(const Transaction* txn, List[Outcome]* updated) noexcept nogil:
+    """Keep the jobs that were only checked out of the receipt and the reply."""
+    cdef RecordView job
+    cdef Row row
+    cdef size_t i
+    for i in range(txn.updates_count):
+        if is_fence(&txn.updates[i].command) and not updated.at(i).is_written:
+            row = updated.at(i).row
+            if decode_row(row.key(), row.value(), &job).ok():
+                updated.at(i).row = abridged_row(row.key(), &job)
+
+
 cdef inline void _notify_all(
     Store* store, uint64_t start_version, List[Outcome]* updated, List[List[Outcome]]* enqueued,
     List[Outcome]* side_effects
@@ -272,7 +286,7 @@ cdef inline void _notify_all(
     cdef size_t i
     cdef size_t j
     for i in range(updated.size()):
-        if updated.at(i).status.ok():
+        if updated.at(i).status.ok() and updated.at(i).is_written:
             notify_updated(store, updated.at(i))
     for i in range(enqueued.size()):
         for j in range(enqueued.at(i).size()):

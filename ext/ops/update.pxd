@@ -11,8 +11,9 @@ from ops.dependencies cimport retry_job
 from ops.limits cimport apply_cost, stage_cost
 from ops.unique cimport record_with_unique_key, records_unique_key
 from record.command cimport CANCEL, COMPLETE, FAIL, RECORD_OUTCOME, RELEASE, RESCHEDULE, RETRY, Command, Operation
+from record.fences cimport is_fence, is_only_checked
 from record.keys cimport DEAD, JOB_ID_BYTES, LEASED, PENDING, SCOPE_BYTES, State
-from record.record cimport Row, is_nil
+from record.record cimport Row, UninitializedView, is_nil
 from storage.rocksdb cimport WriteBatch
 from storage.storage cimport CODE_NOT_FOUND, Status, status_of
 from store.apply cimport apply_command, put_result
@@ -20,7 +21,7 @@ from store.lookup cimport find_locked, is_unchanged
 from store.notify cimport notify_updated
 from store.receipts cimport UPDATE_RECEIPT, is_replay, put_receipt, replay
 from store.scheduling cimport free_slot, load_limits
-from store.store cimport CallGuard, Store, reset_thread_batch, thread_repeats
+from store.store cimport CallGuard, Store, decode_row, reset_thread_batch, thread_repeats
 
 
 # A command for one job. A NULL scope matches any scope.
@@ -173,6 +174,8 @@ cdef inline bint stage_updates(
             out.at(i).status = record_with_unique_key(
                 store, row, &updates[i].command, now_us, batch, pending, out.at(i)
             )
+        elif out.at(i).status.ok() and pending != NULL and _is_checked_fence(row, &updates[i].command, now_us):
+            out.at(i).row = row
         elif out.at(i).status.ok():
             out.at(i).status = apply_command(store, row, &updates[i].command, now_us, batch, out.at(i))
             if not is_nil(updates[i].command.external_result) and out.at(i).status.ok():
@@ -183,6 +186,13 @@ cdef inline bint stage_updates(
         if atomic and not all_accepted:
             break
     return all_accepted
+
+
+cdef inline bint _is_checked_fence(const Row& row, const Command* command, int64_t now_us) noexcept nogil:
+    cdef UninitializedView job
+    if not is_fence(command) or not decode_row(row.key(), row.value(), &job.view).ok():
+        return False
+    return is_only_checked(&job.view, command, now_us)
 
 
 cdef inline Status _current_row(

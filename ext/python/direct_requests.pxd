@@ -285,7 +285,7 @@ cdef inline bint _read_short_command(const DirectCall* call, Bytes encoded, Comm
     out.ttl_us = _duration(call, &fields)
     _require(&fields, _eat(&fields, c"N") and _tagged_span(&fields, c"b").size == 0)  # no detail or continuation
     out.retryable = _flag(&fields)
-    out.accept_late = _flag(&fields) and operation == COMPLETE
+    out.accept_late = _flag(&fields) and operation != RESET
     return _is_finished(&fields) and is_simple_worker_id(out.worker_id)
 
 

@@ -45,6 +45,7 @@ from telha_queue.errors import InvalidType, JobError, JobNotFound, NotEnded, Uns
 from telha_queue.facade import arguments as check
 from telha_queue.facade.tickets import TICKET_BITS
 from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, LeaseStatus, ReapReport, position_at
+from telha_queue.model.fences import is_fence
 from telha_queue.model.transitions import COMMAND_FIELDS, Command, Operation
 from telha_queue.queue import Queue
 from telha_queue.reports import (
@@ -792,6 +793,8 @@ def _change(change: JobUpdate) -> Any:
     token = LeaseToken(change.scope, change.job_id, command.worker_id, command.lease_generation)
     if operation is Operation.COMPLETE:
         return messages.Change(complete=_completion(lease_message(token), command.accept_late, change.result))
+    if is_fence(command):
+        return messages.Change(extend=messages.ExtendChange(lease=lease_message(token), is_fence=True))
     if operation in (Operation.EXTEND, Operation.RESET):
         lease, ttl_us, resets = lease_message(token), command.ttl_us or None, operation is Operation.RESET
         return messages.Change(extend=messages.ExtendChange(lease=lease, lease_ttl_us=ttl_us, resets_attempts=resets))

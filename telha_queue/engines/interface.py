@@ -335,7 +335,7 @@ class Engine(Protocol):
         """Apply everything in one write, or raise the first error and apply nothing.
 
         Updates are applied in order, each seeing the effect of earlier ones. New jobs follow, also in order; duplicate
-        keys work as in `enqueue`.
+        keys work as in `enqueue`. The record for a fence may be abridged; see model/fences.py.
         """
 
     def data_get(self, key: bytes) -> bytes | None:

@@ -85,6 +85,7 @@ class Command(NamedTuple):
     """RECORD_OUTCOME: the `dead_reason`, or empty to complete the job. 0.7.0 cannot decode another field."""
     retryable: bool = True
     accept_late: bool = False
+    """COMPLETE: accept a lease that was reaped. EXTEND: this is a fence; see model/fences.py."""
     delay_us: int | None = None
     """Delay until the job is due again. None means no delay for RELEASE and the backoff for FAIL.
     COALESCE: the maximum wait of a debounce, or None for plain coalescing."""

@@ -615,9 +615,9 @@ class _SessionData(Data):
         return [] if self._is_empty else super().scan(self._authorize(prefix), after=after, limit=limit)
 
 
-def _buffered(name: str) -> Callable[..., None]:
-    """Return the `SessionTransaction` method for an operation on one existing job."""
-    authorized = _authorized(name, getattr(Transaction, name))
+def _buffered(name: str, method: Callable[..., None] | None = None) -> Callable[..., None]:
+    """Return the `SessionTransaction` method for an operation on one existing job, or for a variant of it."""
+    authorized = _authorized(name, method or getattr(Transaction, name))
 
     @wraps(authorized)
     def buffer(self: SessionTransaction, *args: Any, **kwargs: Any) -> None:
@@ -641,6 +641,7 @@ class SessionTransaction:
     fail = _buffered("fail")
     release = _buffered("release")
     extend = _buffered("extend")
+    fence = _buffered("extend", Transaction._fence)
     checkpoint = _buffered("checkpoint")
     retry = _buffered("retry")
     cancel = _buffered("cancel")

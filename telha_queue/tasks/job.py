@@ -454,18 +454,20 @@ class Job(JobBase):
     @contextmanager
     def _fenced(self, *, resets_attempts: bool = False) -> Generator[Transaction]:
         """Open a transaction that commits only while the lease is held, and counts as progress."""
+        resets_attempts = resets_attempts and self.record.attempts > 0
         with self.queue._shared_transaction() as tx:
-            tx.extend(self.record, resets_attempts=resets_attempts)
+            tx._fence(self.record, resets_attempts)
             yield tx
-        if resets_attempts and self.record.attempts:
+        if resets_attempts:
             self.record = tx.jobs[0]
         self._report_progress(None)
 
     def _write_rows(self, rows: Sequence[tuple[bytes, bytes | None]], *, resets_attempts: bool = False) -> None:
         """Like `_fenced`, for only rows of `STEPS_FAMILY`, where None deletes. Every step does this."""
+        resets_attempts = resets_attempts and self.record.attempts > 0
         combiner = self.queue._combiner()
         if combiner is not None and (written := combiner.write_steps(self.record, rows, resets_attempts)) is not None:
-            if resets_attempts and self.record.attempts:
+            if resets_attempts:
                 self.record = written
             self._report_progress(None)
             return

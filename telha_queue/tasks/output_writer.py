@@ -220,7 +220,7 @@ class OutputWriter:
         except InvalidArgument:  # the transaction is full, so write them before it, on the same connection
             for batch in batches(rows, _size_bytes):
                 with Transaction(tx._commit, tx._now_us, self._max_item_bytes) as earlier:
-                    earlier.extend(self._job.record)
+                    earlier._fence(self._job.record)
                     for key, value in batch:
                         earlier.put(STEPS_FAMILY, key, value)
 
@@ -241,12 +241,15 @@ class OutputWriter:
     def rewind(self, to: int) -> None:
         """Like `retract`, for final items too. It empties the job's checkpoint, so that they are emitted again."""
         if self._position > to:
+            has_checkpoint = bool(self._job.durable_continuation)
             with self._job._fenced() as tx:
-                if self._job.durable_continuation:
+                if has_checkpoint:
                     tx.checkpoint(self._job.record, b"", durable=True)
                     tx._hooks.clear()
                 tx.put(STEPS_FAMILY, self._keys.final, _FINAL.pack(to, False))
-            self._job.record, self.is_at_checkpoint = tx.jobs[-1], False
+            if has_checkpoint:
+                self._job.record = tx.jobs[-1]
+            self.is_at_checkpoint = False
             self.retract(to)
 
     def close(self) -> None:

@@ -13,7 +13,7 @@ from telha_queue.engines.memory import MemoryEngine
 from telha_queue.engines.postgres import operations, reaping
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.engine import PostgresEngine
-from telha_queue.errors import JobError, StorageError
+from telha_queue.errors import JobError, LeaseConflict, StorageError
 from telha_queue.testing import ManualClock
 
 ACME = Scope.named("acme")
@@ -141,6 +141,42 @@ def test_cached_lease_sees_a_dependent_added_elsewhere(queue, rival):
     child = rival.enqueue(ACME, "child", depends_on=[lease])
     queue.complete(lease)
     assert rival.lease_next(ACME, worker_id="w").job_id == child.job_id
+
+
+def write_fenced(queue, lease, value):
+    with queue.transaction() as tx:
+        tx._fence(lease)
+        tx.put("steps", b"key", value)
+
+
+@pytest.mark.parametrize("is_cached", [True, False])
+def test_fence_loses_to_a_cancellation_that_follows_its_read(queue, engine, rival, is_cached):
+    queue.enqueue(ACME, "flow")
+    lease = (queue if is_cached else rival).lease_next(ACME, worker_id="w")
+    (queue if is_cached else rival).extend(lease)
+    engine.before_commit = iter([lambda: rival.cancel(ACME, lease.job_id)])
+    with pytest.raises(LeaseConflict):
+        write_fenced(queue, lease, b"late")
+    assert queue.data("steps").get(b"key") is None
+
+
+def test_fence_locks_its_job_until_the_commit(queue, engine, rival):
+    queue.enqueue(ACME, "flow")
+    lease = queue.extend(queue.lease_next(ACME, worker_id="w"))
+
+    def write():
+        write_fenced(queue, lease, b"value")
+        return rival._engine.row_locks.lock_free_jobs([lease.job_id.bytes])
+
+    assert engine.database.transaction(write) == {lease.job_id.bytes}
+
+
+def test_fence_caches_a_lease_that_it_had_to_read(queue, engine, rival, monkeypatch):
+    queue.enqueue(ACME, "flow")
+    lease = rival.extend(queue.lease_next(ACME, worker_id="w"))
+    write_fenced(queue, lease, b"first")
+    monkeypatch.setattr(engine, "commit_rule", None)
+    write_fenced(queue, lease, b"second")
 
 
 def test_constant_heartbeats_cannot_starve_a_call(queue, engine, rival):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from telha_queue import Queue, QueueConfig
+from telha_queue import Queue, QueueConfig, Scope
 from telha_queue.shared.launch import Launcher
 from telha_queue.shared.protocol import METHODS
 from tests.owners import kill_owner
@@ -55,3 +55,26 @@ def test_call_takes_effect_once(shared_path, monkeypatch, name):
         CALLS[name](queue, jobs)
     first, second = attempts
     assert first == second
+
+
+def test_resent_fenced_write_is_applied_once_although_the_lease_has_ended(shared_path, monkeypatch):
+    connect, scope, replies = Launcher.connect, Scope.named("acme"), None
+
+    def is_lost(reply):
+        if replies is None or replies:
+            return False
+        replies.append(reply)
+        queue.cancel(scope, lease.job_id)
+        return kill_owner(shared_path)
+
+    monkeypatch.setattr(Launcher, "connect", lambda *args, **kwargs: LossyChannel(connect(*args, **kwargs), is_lost))
+    monkeypatch.setattr("telha_queue._internal._pool.is_from_signal_handler", lambda _: False)
+    with Queue.open(shared_path, QueueConfig(lease_ttl_secs=3600), shared=True) as queue:
+        queue.enqueue(scope, "flow")
+        lease, replies = queue.extend(queue.lease_next(scope, worker_id="w")), []
+        with queue.transaction() as tx:
+            tx._fence(lease)
+            tx.enqueue(scope, "child")
+        assert replies
+        assert tx.jobs[0].events == ()
+        assert queue.list(scope, kinds="child") == tx.jobs[1:]

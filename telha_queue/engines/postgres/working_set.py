@@ -101,6 +101,8 @@ class WorkingSet:
         self.corrupt: dict[bytes, tuple[int, CorruptRecord]] = {}
         """The version and error of each row that could not be decoded."""
         self.creation_times: list[int] = []
+        self.fenced_ids: set[bytes] = set()
+        """The jobs that enter the cache of leases even if they are only checked, so that later fences need no read."""
         self._context = context
         self._backlogs = backlogs
         self._write = Write(now_us)
@@ -212,6 +214,8 @@ class WorkingSet:
                 write.update(row, self.record(job), job_id in self._failed)
             else:
                 write.check(row)
+                if job_id in self.fenced_ids:
+                    write.leased.append(row)
         for key, owner in self._keys.items():
             write.keys.append((key.scope, key.type == KeyType.UNIQUE, key.text.encode(), self._loaded_keys[key], owner))
         return write

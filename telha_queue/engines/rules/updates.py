@@ -13,6 +13,7 @@ from telha_queue.engines.rules import dependencies, keys
 from telha_queue.engines.rules.store import LeaseId, ReservedSlot, Store, StoredJob, get
 from telha_queue.errors import CorruptRecord, InvalidTransition, JobError, JobNotFound, LeaseConflict, UniqueConflict
 from telha_queue.job import FINISHED_STATES, DeadJob, JobRecord, JobState
+from telha_queue.model.fences import abridged, is_only_checked
 from telha_queue.model.record import RecordFields
 from telha_queue.model.repeats import Repeats
 from telha_queue.model.transitions import Command, Operation, Rejection
@@ -32,6 +33,9 @@ def update_many(
         try:
             job = get(store, scope, job_id)
             initial_states.setdefault(job_id, job.fields.state)
+            if is_only_checked(job.fields, command, now_us):
+                outcomes.append(repeats.add_update(store.record(job._replace(fields=abridged(job.fields)))))
+                continue
             updated = apply(store, job, with_result(command, result), now_us, initial_states)
         except REJECTIONS as error:
             if atomic:

@@ -209,7 +209,10 @@ def _transact(caller: Caller, request: Any) -> Any:
                 raise InvalidArgument("Change.verb must be set")
             positional = ("scope", "job_id") if name == "record_outcome" else OPERATIONS[name].positional
             args, kwargs = caller.arguments(getattr(change, name), *positional)
-            getattr(transaction, name)(*args, **kwargs)
+            if kwargs.get("is_fence"):
+                transaction.fence(*args)
+            else:
+                getattr(transaction, name)(*args, **kwargs)
         for group in request.groups:
             (scope, jobs), _ = caller.arguments(group, "scope", "jobs")
             transaction.enqueue_many(scope, jobs)

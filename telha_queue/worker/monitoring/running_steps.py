@@ -53,7 +53,7 @@ class StepWatcher:
             return
         key = RowKeys(job.scope.key, job.job_id).running_steps
         with job.queue.transaction() as tx:  # `Job._write_rows` would count as progress, and so hide a hung step
-            tx.extend(job.record)
+            tx._fence(job.record)
             if row is None:
                 tx.delete(STEPS_FAMILY, key)
             else:
