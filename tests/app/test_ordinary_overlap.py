@@ -65,7 +65,7 @@ async def chunks_then_raise(step):
     raise_first(results)
 
 
-async def producer_in_a_group(step):
+async def consume_in_a_group(step):
     slots, errors = asyncio.Semaphore(2), []
 
     async def consume(name):
@@ -79,7 +79,11 @@ async def producer_in_a_group(step):
         for name in ITEMS:
             await slots.acquire()
             group.create_task(consume(name))
-    raise_first(errors)
+    return errors
+
+
+async def producer_in_a_group(step):
+    raise_first(await consume_in_a_group(step))
 
 
 async def background_task(step):
@@ -139,6 +143,12 @@ async def undo_after_a_group(step):
         raise
 
 
+async def undo_after_a_producer(step):
+    if errors := await consume_in_a_group(step):
+        await step("undo")
+    raise_first(errors)
+
+
 async def undo_in_a_dependent_task(step):
     payment = asyncio.create_task(step("b"))
 
@@ -182,6 +192,7 @@ def run_with_retries(app, program):
         (collect_then_summarize, ITEMS),
         (await_in_turn, ITEMS),
         (wait_then_results, ITEMS),
+        (producer_in_a_group, ITEMS),
         (background_task, "abcde"),
         (background_gather, ITEMS),
     ],
@@ -204,8 +215,7 @@ def test_retry_repeats_only_the_failed_step(app, program, items):
         (undo_in_a_dependent_task, "a b undo"),
         # The task that has received the error starts the next chunk, just as `undo_after_collecting` starts its undo.
         (chunks_then_raise, "a b c d e f"),
-        # The consumer catches the error and returns, so its creator has received it when it starts the next one.
-        (producer_in_a_group, "a b c d e f"),
+        (undo_after_a_producer, "a b c d e f undo"),
     ],
 )
 def test_step_whose_error_is_handled_does_not_run_again(app, program, steps):

@@ -100,6 +100,17 @@ async def end_of_a_group(step):
     await finish(payment)
 
 
+async def end_of_a_group_in_a_task(step):
+    async def pay():
+        async with asyncio.TaskGroup() as group:
+            payments.append(group.create_task(returning_its_error(step("pay"))))
+
+    payments = []
+    await asyncio.wait([asyncio.create_task(pay())])
+    await step("next")
+    await finish(*payments)
+
+
 async def reader_in_a_group(step):
     async def settle():
         async with asyncio.TaskGroup() as group:
@@ -196,6 +207,7 @@ def run_and_retry(program):
     [
         first_waiter,
         first_waiter_of_a_caught_error,
+        later_task_of_a_group,
         callback_with_a_lazy_argument,
         task_with_a_lazy_result,
     ],
@@ -209,8 +221,8 @@ def test_retry_runs_a_step_whose_error_has_not_reached_the_next_one(program):
     [
         waiting_creator,
         logging_callback,
-        later_task_of_a_group,
         end_of_a_group,
+        end_of_a_group_in_a_task,
         reader_in_a_group,
         task_of_a_callback,
         task_that_raises_it_again,
