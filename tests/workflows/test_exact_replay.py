@@ -232,6 +232,21 @@ def test_tasks_end_in_the_stored_order_although_io_delays_them(queue, clock):
     assert first_run == replay
 
 
+@pytest.mark.usefixtures("never_stalls")
+def test_branch_may_use_a_thread_earlier_than_in_the_first_run(queue, clock):
+    async def body(flow, is_replay):
+        async def branch():
+            if is_replay:
+                await asyncio.to_thread(int)
+            first = await flow.step("first", int, 1)
+            await asyncio.to_thread(int)
+            return first, await flow.step("second", int, 2)
+
+        return await asyncio.create_task(branch())
+
+    assert observed(queue, clock, body) == [(1, 2)] * 2
+
+
 @pytest.mark.parametrize("argument", ["item", "none", "position"])
 def test_order_that_io_has_changed_gives_the_right_values_or_a_mismatch(queue, clock, monkeypatch, argument):
     monkeypatch.setattr(stored, "STALL_SECS", 0.01)
@@ -255,10 +270,10 @@ def test_order_that_io_has_changed_gives_the_right_values_or_a_mismatch(queue, c
 
     record = finish(run := Run(queue, flow_function, max_attempts=1), clock)
     assert calls == ["a", "b"]
-    if argument == "position":
-        assert "StepMismatch" in record.last_error
-    else:
+    if argument == "item":
         assert run.result() == {"a": "a", "b": "b"}
+    else:
+        assert "StepMismatch" in record.last_error
 
 
 @pytest.mark.usefixtures("never_stalls")
@@ -285,6 +300,30 @@ def test_queue_that_io_has_reordered_does_not_exchange_items(queue, clock):
     record = finish(Run(queue, flow_function, max_attempts=1), clock)
     assert "StepMismatch" in record.last_error
     assert received == [("a", "a"), ("b", "b")]
+
+
+def test_pool_that_io_has_reordered_does_not_exchange_the_items_of_lambdas(queue, clock, monkeypatch):
+    monkeypatch.setattr(stored, "STALL_SECS", 0.01)
+    runs, received = [], []
+
+    async def flow_function(flow):
+        runs.append(None)
+        items, lock, has_item = ["a", "b"], asyncio.Lock(), asyncio.Event()
+
+        async def consume(is_slow):
+            if is_slow:
+                await has_item.wait()  # as slower I/O would
+            async with lock:
+                has_item.set()
+                item = items.pop()
+                received.append((item, await flow.step("save", lambda: item)))
+
+        await asyncio.gather(consume(len(runs) > 1), consume(len(runs) == 1))
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function, max_attempts=1), clock)
+    assert received == [("b", "b"), ("a", "a")]
+    assert "could receive another item's value" in record.last_error
 
 
 def test_lambda_may_capture_a_client_that_its_step_changes(queue, clock):

@@ -6,13 +6,14 @@ import asyncio
 from asyncio import sleep  # by name, because users' tests patch `asyncio.sleep`
 from collections import deque
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from contextvars import Context
 from functools import partial
 from typing import Any, TypeVar
 
 from telha_queue.tasks import tracing
 from telha_queue.workflows.overlap.branches import Branches
-from telha_queue.workflows.overlap.calls import Branch, Event, FlowCall, Request, awaited_outcome, running_call
+from telha_queue.workflows.overlap.calls import Branch, Event, FlowCall, Request, running_call
 from telha_queue.workflows.overlap.equal_calls import equal_calls
 from telha_queue.workflows.overlap.hooks import BranchTask
 from telha_queue.workflows.overlap.replay import OverlappingReplay
@@ -50,6 +51,12 @@ class Running:
     def submit(self, blocking: Callable[[], R]) -> asyncio.Future[R]:
         """Call a function that uses the replay in a thread."""
         return self._writes.submit(blocking, overlaps=True)
+
+    def end_turn(self) -> None:
+        """Record that the tasks are idle, so that the calls which are waiting are in progress together."""
+        self.is_after_event = False
+        if not self._replay.has_overlapped:
+            self._replay.has_overlapped = sum(map(len, self._waiting.requests.values())) > 1
 
     # Stored steps
 
@@ -91,6 +98,19 @@ class Running:
                 self._start(request)
             elif request not in self.interrupted:
                 self.interrupted.append(request)
+
+    def begin_if_only(self, request: Request) -> None:
+        """Do what `end_turn` and `begin` would, if no other call is in progress and nothing has to wait."""
+        replay, call = self._replay, request.call
+        if replay.has_overlapped or replay.is_in_step or replay.is_ending or replay.blocks_to_begin:
+            return
+        if call.digest is None or request.task.cancelling() or self.interrupted or len([*self._waiting]) > 1:
+            return
+        self.end_turn()
+        with suppress(Suspended):  # `Turns` raises it in the call
+            self._begin_step(request)
+            del self._waiting.new[request]
+            self._start(request)
 
     def _begin_step(self, request: Request) -> Step:
         call = self._replay.caller = request.call
@@ -281,8 +301,9 @@ def _apply_cancellations(task: asyncio.Task[Any]) -> bool:
 
 
 async def _run_function(request: Request) -> None:
-    async def in_span() -> Any:
-        with tracing.use_span(request.call.span):
-            return await request.call.run()
-
-    request.value, request.call.error = await awaited_outcome(in_span)
+    call = request.call
+    try:
+        with tracing.use_span(call.span):
+            request.value = await call.run()
+    except BaseException as error:  # noqa: BLE001  # see `awaited_outcome`
+        call.error = error
