@@ -126,6 +126,8 @@ class _Reader:
             activity = f'was running the step "{hung[0].name}"'
         elif open_step is not None and (is_suspended or lingers):
             activity = wait_phrase(open_step, self._now_us, _gather_phrase(open_step, counts) if counts else "")
+        elif step is not None and self._has_died_after(step):
+            activity = self._progress(None, last_stored)
         else:
             activity = self._progress(open_step, last_stored)
         signals = [*islice(self._signals(), _LISTED_SIGNALS + 1)]
@@ -183,6 +185,11 @@ class _Reader:
             return None
         step = self._describe(number, _decode(self._rows.get(self._rows.step(number))))
         return step if step.may_run_again else None
+
+    def _has_died_after(self, step: Step) -> bool:
+        """Whether a step failed in an earlier attempt than the last, which has died of something else."""
+        is_earlier = 0 < step.lease < self._job.lease_generation
+        return is_earlier and step.error is not None and self._job.state is JobState.DEAD
 
     def _is_overtaken(self, step: Step) -> bool:
         """Whether a step still waits, although steps that overlap it have been stored with later numbers."""

@@ -81,6 +81,15 @@ def test_running_workflow_is_past_its_last_stored_step(queue):
 
 
 @pytest.mark.quick
+def test_step_that_failed_in_an_earlier_attempt_is_not_blamed(queue, clock):
+    run = Ingest(queue, clock).finish()
+    assert summary(run)[0] == "failed at step 5 (publish)"
+    queue.retry(ACME, run.job_id)
+    queue.fail(queue.lease_next(ACME, "ingest", worker_id="w"), "StepMismatch", retryable=False)
+    assert summary(run)[0].startswith("stopped past step 4")
+
+
+@pytest.mark.quick
 def test_backoff_and_cancellation_are_not_shown_as_a_wait(queue, clock):
     run = Ingest(queue, clock).run()
     queue.reschedule(ACME, run.job_id, delay_secs=0)
