@@ -65,10 +65,14 @@ class Programs:
         self._env += ["DO_NOT_TRACK=true", "RESTATE_DISABLE_TELEMETRY=true"]
         self._env += [f"BENCH_{name.upper()}={value}" for name, value in settings.items()]
 
-    def call(self, command: str) -> Any:
+    def set_variable(self, name: str, value: str) -> None:
+        """Add to the environment of later commands."""
+        self._env.append(f"{name}={value}")
+
+    def call(self, command: str, timeout_secs: float = CALL_SECS) -> Any:
         """Run a command, and return the JSON that it prints."""
         arguments = self._arguments(command)
-        process = subprocess.run(arguments, cwd=self._directory, capture_output=True, text=True, timeout=CALL_SECS)
+        process = subprocess.run(arguments, cwd=self._directory, capture_output=True, text=True, timeout=timeout_secs)
         expect(process.returncode == 0, f"{command.format_map(self._fields)} failed:\n{process.stderr}")
         return json.loads(process.stdout)
 
