@@ -13,7 +13,7 @@ from telha_queue.data import family_prefix, row_key
 from telha_queue.engines.interface import DataWrite, JobRecords, JobUpdate, NewJob, TransactionResult
 from telha_queue.errors import InvalidArgument, PayloadTooLarge, short_repr
 from telha_queue.facade import arguments as check
-from telha_queue.job import JobRecord, JobSpec, Lease
+from telha_queue.job import UNTIL, JobRecord, JobSpec, Lease, Unique
 from telha_queue.model.fences import fence
 from telha_queue.model.postponed_rows import PAYLOADS_FAMILY
 from telha_queue.model.transitions import Command, Operation
@@ -40,15 +40,20 @@ def is_postponed_payload(put: DataWrite) -> bool:
 
 
 def outcome_command(
-    result: bytes | None, dead_reason: str | None, detail: str | None, not_before: int | None
+    result: bytes | None, dead_reason: str | None, detail: str | None, not_before: int | None, unique: Unique | None
 ) -> Command:
     """Return the command for these arguments of `Transaction.record_outcome`. Raises InvalidArgument."""
     if dead_reason is not None and dead_reason not in _DEAD_REASONS:
         raise InvalidArgument(f"dead_reason must be one of {', '.join(_DEAD_REASONS)}, not {short_repr(dead_reason)}")
     if dead_reason is not None and result is not None:
         raise InvalidArgument("a dead job has no result; pass result or dead_reason, not both")
+    key, until = ("", 0) if unique is None else check.unique_fields(unique, 0)[:2]
+    if unique is not None and (dead_reason is None or not isinstance(unique.until, str)):
+        raise InvalidArgument("unique applies only to a dead job, with until='done' or 'leased'; omit it")
     return Command(
         Operation.RECORD_OUTCOME,
+        key,
+        until,
         detail=None if detail is None else check.detail(detail),
         continuation=(dead_reason or "").encode(),
         not_before=None if not_before is None else check.integer("not_before", not_before, 1, MAX_TIME_US),
@@ -64,6 +69,12 @@ def fence_update(lease: JobRecord | Lease, resets_attempts: bool = False) -> Job
     if resets_attempts:
         return JobUpdate(held.scope, held.job_id, Command(Operation.RESET, held.worker_id, held.lease_generation))
     return JobUpdate(held.scope, held.job_id, fence(held.worker_id, held.lease_generation))
+
+
+def recorded_unique(command: Command) -> Unique | None:
+    """Return the `unique` from which `outcome_command` has made a command."""
+    names = {number: name for name, number in UNTIL.items()}
+    return Unique(command.worker_id, names.get(command.lease_generation, "")) if command.worker_id else None
 
 
 class WriteSet(NamedTuple):
@@ -229,16 +240,19 @@ class Transaction:
         dead_reason: str | None = None,
         detail: str | None = None,
         not_before: int | None = None,
+        unique: Unique | None = None,
     ) -> None:
         """Finish a pending job without running it, because it has already finished in another queue.
 
         The job completes with `result`, or dies if there is a `dead_reason`. `detail` goes into the event trail, where
         it is a dead job's error. `not_before` replaces a dead job's due time, which a retry may restore.
+        `unique` gives a dead job without a unique key the one that its retry must reclaim. Had it been enqueued with
+        that key, it could have absorbed a new job.
 
         The commit raises InvalidTransition if the job has ever been leased, or would complete while it is blocked. It
         raises UnsupportedByEngine if the server or the queue's owner is 0.7.0 or older.
         """
-        command = outcome_command(result, dead_reason, detail, not_before)
+        command = outcome_command(result, dead_reason, detail, not_before, unique)
         value = None if result is None else check.blob("result", result, self._max_payload_bytes)
         self._add_change(JobUpdate(scope_key(scope), check.uuid_bytes(job_id), command, value), len(value or b""))
 

@@ -14,7 +14,7 @@ from uuid import UUID
 
 from telha_queue.errors import InvalidTransition, JobNotFound
 from telha_queue.facade.batching import batches
-from telha_queue.job import JobRecord, JobSpec, JobState
+from telha_queue.job import JobRecord, JobSpec, JobState, Unique
 from telha_queue.scope import Scope
 
 if TYPE_CHECKING:
@@ -30,6 +30,16 @@ class Outcome(NamedTuple):
     dead_reason: str | None = None
     detail: str | None = None
     not_before: int | None = None
+    unique: Unique | None = None
+
+
+def death_of(spec: JobSpec, dead_reason: str, error: str | None) -> Outcome:
+    """Return the outcome of a dead job, with the due time and the unique key that its parked copy lacks."""
+    return Outcome(None, dead_reason, error, spec.not_before, spec.unique if _has_untimed_key(spec) else None)
+
+
+def _has_untimed_key(spec: JobSpec) -> bool:
+    return spec.unique is not None and isinstance(spec.unique.until, str)
 
 
 def parked(spec: JobSpec, outcome: Outcome | None, now_us: int) -> JobSpec:
@@ -37,7 +47,7 @@ def parked(spec: JobSpec, outcome: Outcome | None, now_us: int) -> JobSpec:
 
     A finished job holds only a timed unique key. If its copy held any other, even briefly, it would absorb a new job.
     """
-    if outcome is not None and spec.unique is not None and isinstance(spec.unique.until, str):
+    if outcome is not None and _has_untimed_key(spec):
         spec = spec._replace(unique=None)
     return spec._replace(not_before=_before_expiry(spec, now_us + _PARKED_US), delay_secs=None)
 

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from uuid import UUID
 
 from telha_queue._internal.json_objects import decode_exactly
-from telha_queue.cli.import_outcomes import Outcome
+from telha_queue.cli.import_outcomes import Outcome, death_of
 from telha_queue.config import ADMITTED_HEADER, SCHEDULE_KIND
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.facade.arguments import error_text
@@ -129,7 +129,7 @@ def _outcome_of(source: dict[str, Any], spec: JobSpec) -> Outcome | None:
     if state != "dead":
         raise InvalidArgument(f"state must be pending, leased, completed or dead, not {short_repr(state)}")
     error = error_text(typed("last_error", source["last_error"], str)) if "last_error" in source else None
-    return Outcome(None, typed("dead_reason", source.get("dead_reason", "not_retryable"), str), error, spec.not_before)
+    return death_of(spec, typed("dead_reason", source.get("dead_reason", "not_retryable"), str), error)
 
 
 def _result_of(source: dict[str, Any]) -> bytes | None:

@@ -151,7 +151,7 @@ def _parse_job(line: Any, error: Any) -> Carried:
     outcome = source.outcome
     if error is not None:
         reason = None if outcome is None or error in (DEADLINE_PASSED, RACE_LOST) else outcome.dead_reason
-        outcome = Outcome(None, reason or "cancelled", check.error_text(error), spec.not_before)
+        outcome = import_outcomes.death_of(spec, reason or "cancelled", check.error_text(error))
     if outcome is not None:
         spec = spec._replace(expires_at=None)
     job = parse(source.job_id, spec, source.progress)
@@ -215,7 +215,8 @@ def restore(queue: Queue, copy: JobRecord, original: Carried) -> list[UUID]:
         if copy.job_id in depends_on and len(depends_on) < MAX_DEPENDENCIES:
             depends_on.append(queue.enqueue(copy.scope, **barrier(copy)._asdict()).job_id)
         if job.spec.expires_at is not None and job.spec.expires_at <= queue.now_us():
-            job = job._replace(spec=job.spec._replace(expires_at=None), outcome=Outcome(dead_reason="expired"))
+            expired = import_outcomes.death_of(job.spec, "expired", None)._replace(not_before=None)
+            job = job._replace(spec=job.spec._replace(expires_at=None), outcome=expired)
         spec = job.first_spec(queue.now_us())._replace(depends_on=depends_on or None)
         if workflow_id_of(spec) == original.job_id:
             spec = moved_to(spec, copy.job_id)

@@ -61,6 +61,7 @@ from telha_queue.reports import (
     WorkerInfo,
 )
 from telha_queue.scope import Scope, scope_as_stored
+from telha_queue.transaction import recorded_unique
 from telha_queue.wire import messages
 from telha_queue.wire.features import ERASE_FEATURE, OUTCOMES_FEATURE
 from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, records_of
@@ -799,6 +800,7 @@ def _change(change: JobUpdate) -> Any:
         lease, ttl_us, resets = lease_message(token), command.ttl_us or None, operation is Operation.RESET
         return messages.Change(extend=messages.ExtendChange(lease=lease, lease_ttl_us=ttl_us, resets_attempts=resets))
     if operation is Operation.RECORD_OUTCOME:
+        unique = recorded_unique(command)
         outcome = messages.OutcomeChange(
             scope=_scope_message(change.scope),
             job_id=change.job_id,
@@ -806,6 +808,7 @@ def _change(change: JobUpdate) -> Any:
             dead_reason=command.continuation.decode() or None,
             detail=command.detail,
             not_before=command.not_before,
+            unique=None if unique is None else {"key": unique.key, "until": unique.until},
         )
         return messages.Change(record_outcome=outcome)
     return messages.Change(**{operation.name.lower(): _update_request(token, command)})

@@ -506,7 +506,7 @@ def new_job(
     """
     due_us = not_before_us(not_before, delay_secs, now_us)
     expires_us = expiry_us(expires_at, expires_secs, now_us)
-    constraint = None if unique is None else _unique(unique, now_us)
+    constraint = None if unique is None else unique_fields(unique, now_us)
     max_wait_us = 0
     if unique is not None and constraint and (constraint[2] == DEBOUNCE or unique.max_wait_secs is not None):
         max_wait_us = _max_wait_us(unique)
@@ -610,7 +610,7 @@ def specs_in_scope(scope: Scope, specs: Iterable[JobSpec]) -> None:
             )
 
 
-def _unique(unique: Unique, now_us: int) -> tuple[str, int, int]:
+def unique_fields(unique: Unique, now_us: int) -> tuple[str, int, int]:
     """Return (key, until, on_conflict), encoded with the constants in job.py."""
     if type(unique) is not Unique or len(unique) != _UNIQUE_FIELDS:
         hint = ", such as Unique('reindex 5')" if isinstance(unique, str) else ""
@@ -632,7 +632,7 @@ def _unique(unique: Unique, now_us: int) -> tuple[str, int, int]:
 
 
 def _max_wait_us(unique: Unique) -> int:
-    """Return the maximum wait of a constraint that `_unique` has accepted, or 0 if it does not debounce."""
+    """Return the maximum wait of a constraint that `unique_fields` has accepted, or 0 if it does not debounce."""
     if choice("on_conflict", unique.on_conflict, CONFLICTS) != DEBOUNCE:
         if unique.max_wait_secs is not None:
             raise InvalidArgument(

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import CONTROL_KINDS, MAX_ATTEMPTS, TRAIL_BYTES, TRAIL_EVENTS, QueueConfig
-from telha_queue.job import CANCEL, HOLD, REPLACED_PREFIX, Cause, JobEvent, JobState
+from telha_queue.job import CANCEL, HOLD, REPLACED_PREFIX, UNTIL, Cause, JobEvent, JobState
 from telha_queue.model.record import RecordFields
 
 MAX_GENERATION = 2**64 - 1
@@ -78,7 +78,9 @@ class Command(NamedTuple):
 
     operation: Operation
     worker_id: str = ""
+    """RECORD_OUTCOME: the unique key of a job that dies, or empty."""
     lease_generation: int = 0
+    """RECORD_OUTCOME: the `unique_until` of that key."""
     ttl_us: int = 0
     detail: str | None = None
     continuation: bytes = b""
@@ -319,6 +321,10 @@ def _record_outcome(record: RecordFields, command: Command, now_us: int, policy:
             return Rejection.INVALID_TRANSITION
         done = _set_completed(record, command)._replace(not_before=None)
         return log_event(done, now_us, "completed", command.detail)
+    if command.worker_id:
+        if record.unique_key is not None or command.lease_generation not in UNTIL.values():
+            return Rejection.INVALID_TRANSITION
+        record = record._replace(unique_key=command.worker_id, unique_until=command.lease_generation)
     record = set_waits_for(record, record.waits_for, command.not_before)
     if command.continuation == b"cancelled":
         return _cancel(record, command, now_us, policy)

@@ -136,7 +136,7 @@ def spec_of(job: Any, earlier: Sequence[JobSpec] = ()) -> JobSpec:
     if "depends_on" in fields:
         fields["depends_on"] = [_dependency_of(dependency, earlier) for dependency in fields["depends_on"]]
     if "unique" in fields:
-        fields["unique"] = _unique_of(fields["unique"])
+        fields["unique"] = unique_of(fields["unique"])
     return JobSpec(fields.pop("kind", ""), **fields)
 
 
@@ -184,7 +184,8 @@ def _dependency_of(reference: bytes, earlier: Sequence[JobSpec]) -> UUID | JobSp
     return earlier[index]
 
 
-def _unique_of(message: Any) -> Unique:
+def unique_of(message: Any) -> Unique:
+    """Decode a `Unique` message."""
     until = secs_of(message.until_us) if message.HasField("until_us") else message.until or "done"
     max_wait_secs = secs_of(message.max_wait_us) if message.HasField("max_wait_us") else None
     return Unique(message.key, until, message.on_conflict or "return", max_wait_secs)

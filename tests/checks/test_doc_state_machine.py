@@ -63,6 +63,7 @@ def explore(policy: Policy) -> Iterator[tuple[RecordFields, Command, RecordField
                     if operation is Operation.RECORD_OUTCOME:  # which reads a dead_reason from this field
                         reason = (b"", b"cancelled", b"attempts")[[*Cause].index(cause) % 3]
                         command = command._replace(continuation=reason, not_before=None if choice else START_US + 1)
+                        command = command._replace(worker_id="key" if holder == "other" else "", lease_generation=2)
                     for now_us in (START_US, max(due_times) + 1, max(*due_times, record.expires_at or 0) + 1):
                         after = step(record, command, now_us, policy)
                         yield record, command, after

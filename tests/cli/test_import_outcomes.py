@@ -147,6 +147,19 @@ def test_retry_after_an_import_brings_back_no_stale_work(telha, source, target, 
     assert [job.payload for job in queue.list()] == [b"newest"]
 
 
+@pytest.mark.parametrize("newer", ["before", "after"])
+def test_dead_copy_keeps_its_unique_key(telha, source, target, move, newer):
+    (options, queue), replacing = target, Unique("doc", on_conflict="replace")
+    finished(source, "index", error="boom", payload=b"stale", unique=Unique("doc"))
+    if newer == "before":
+        queue.enqueue(ACME, "index", b"newer", unique=replacing)
+    assert move(options).exit_code == 0
+    if newer == "after":
+        finished(queue, "index", payload=b"newer", unique=replacing)
+    telha("jobs", "retry", "--all", *options)
+    assert [(job.payload, job.unique_key) for job in queue.list(state=JobState.DEAD)] == [(b"stale", "doc")]
+
+
 def test_blocked_job_keeps_its_due_time(source, directory, move):
     (options, queue), due_us = directory, source.now_us() + 3600 * 10**6
     first = source.enqueue(ACME, "first")

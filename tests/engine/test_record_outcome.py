@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from telha_queue import JobState, Scope
-from telha_queue.errors import InvalidArgument, InvalidTransition, JobNotFound
+from telha_queue import JobState, Scope, Unique
+from telha_queue.errors import InvalidArgument, InvalidTransition, JobNotFound, UniqueConflict
 from telha_queue.job import shown_error
 
 pytestmark = pytest.mark.quick
@@ -53,3 +53,28 @@ def test_other_jobs_are_rejected(queue):
         with pytest.raises(InvalidArgument):
             record(queue, blocked, **outcome)
     assert queue.list() == before
+
+
+@pytest.mark.parametrize("other", ["none", "completed", "pending", "running"])
+def test_dead_job_gets_a_unique_key_without_taking_it_from_a_live_one(queue, other):
+    key = Unique.one_waiting("doc")
+    holder = None if other == "none" else queue.enqueue(ACME, "x", unique=key)
+    lease = queue.lease_next(ACME, worker_id="w") if other in ("completed", "running") else None
+    if other == "completed":
+        queue.complete(lease)
+    dead = record(queue, queue.enqueue(ACME, "x", delay_secs=3600), dead_reason="attempts", unique=key)
+    assert dead.unique_key == "doc"
+    newer = queue.enqueue(ACME, "x", unique=Unique("doc", on_conflict="replace"))
+    superseded = dead if other in ("none", "completed") else holder
+    assert [job.job_id for job in queue.list(ACME) if job.replaced_by == newer.job_id] == [superseded.job_id]
+    with pytest.raises(UniqueConflict):
+        queue.retry(ACME, dead.job_id)
+
+
+def test_unique_key_needs_a_dead_job_without_one(queue):
+    job = queue.enqueue(ACME, "x", unique=Unique("own"))
+    with pytest.raises(InvalidTransition):
+        record(queue, job, dead_reason="attempts", unique=Unique("doc"))
+    for outcome in {"unique": Unique("doc")}, {"dead_reason": "attempts", "unique": Unique("doc", until=60)}:
+        with pytest.raises(InvalidArgument, match="only to a dead job"):
+            record(queue, job, **outcome)

@@ -105,7 +105,7 @@ def test_random_transitions_match_reference(record, operation, arguments, is_hol
         worker_id, generation = record.worker_id or record.reaped_worker_id or worker_id, record.lease_generation
     if operation is Operation.RECORD_OUTCOME:  # which reads a dead_reason from this field
         continuation = (b"", b"cancelled", b"poison")[len(continuation) % 3]
-        worker_id = ""
+        worker_id, generation = worker_id if retryable else "", generation % 4  # a unique key and its lifetime
         record = record._replace(lease_generation=0) if is_holder and record.state == JobState.PENDING else record
     now_us, ttl_us, delay_us = times
     command = Command(

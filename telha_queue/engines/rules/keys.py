@@ -8,6 +8,7 @@ from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import NewJob
 from telha_queue.engines.rules.store import JobKey, KeyType, Store, StoredJob
 from telha_queue.errors import IdempotencyConflict, UniqueConflict
+from telha_queue.job import FINISHED_STATES
 from telha_queue.model.key_ownership import owns_idempotency_key, owns_unique_key, payload_may_have_changed
 from telha_queue.model.record import RecordFields
 
@@ -50,6 +51,14 @@ def reacquire_unique(store: Store, job: StoredJob, now_us: int) -> None:
         store.set_key_owner(JobKey(job.scope, KeyType.UNIQUE, job.fields.unique_key), job.fields.job_id)
     elif owner.fields.job_id != job.fields.job_id:
         raise UniqueConflict(UUID(bytes=owner.fields.job_id), state=owner.fields.state)
+
+
+def become_last_owner(store: Store, job: StoredJob, now_us: int) -> None:
+    """Let the next job with a dead job's unique key supersede it, unless another job holds the key or may still run."""
+    assert job.fields.unique_key is not None
+    last = last_owner(store, job.scope, KeyType.UNIQUE, job.fields.unique_key)
+    if last is None or (last.fields.state in FINISHED_STATES and not owns_unique_key(last.fields, now_us)):
+        store.set_key_owner(JobKey(job.scope, KeyType.UNIQUE, job.fields.unique_key), job.fields.job_id)
 
 
 def remove(store: Store, job: StoredJob) -> None:

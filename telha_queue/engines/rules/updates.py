@@ -113,6 +113,8 @@ def apply(
     if is_retry:
         keys.reacquire_unique(store, job, now_us)
         dependencies.mark_blockers(store, fields)
+    elif fields.unique_key != job.fields.unique_key:  # RECORD_OUTCOME has set it
+        keys.become_last_owner(store, StoredJob(job.scope, fields), now_us)
     elif command.operation == Operation.CANCEL and job.fields.state == JobState.LEASED:
         store.reserve_slot(reserved_slot(job, now_us))
     return save(store, StoredJob(job.scope, fields), now_us)

@@ -14,7 +14,7 @@ from telha_queue.config import MAX_CHECKED_LEASES
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import Failure, JobSpec, JobState
 from telha_queue.server.grpc.bounds import MAX_LIST_ITEMS
-from telha_queue.wire.jobs import spec_of, specs_of
+from telha_queue.wire.jobs import spec_of, specs_of, unique_of
 from telha_queue.wire.limits import cost_rate_of, rate_of
 from telha_queue.wire.values import job_id_of, kinds_of, lease_of, scope_of, secs_of
 from telha_queue.wire.workers import schedules_of
@@ -95,6 +95,7 @@ _DECODERS: dict[str, Callable[[Any], Any]] = {
     "results": lambda blobs: [blob.value if blob.HasField("value") else None for blob in blobs],
     "jobs": specs_of,
     "job": spec_of,
+    "unique": unique_of,
     "job_id": job_id_of,
     "job_ids": lambda ids: [*map(job_id_of, ids)],
     "state": _state_of,
