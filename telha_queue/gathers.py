@@ -17,9 +17,9 @@ from telha_queue.config import WAKE_KIND
 from telha_queue.data import STEPS_FAMILY, Data
 from telha_queue.engines.interface import Engine
 from telha_queue.engines.key_owners import key_owners
-from telha_queue.errors import InvalidType, JobNotFound
-from telha_queue.job import JobRecord, JobRecords, JobSpec, Unique
-from telha_queue.model.workflow_rows import RowKeys, child_keys, step_fields
+from telha_queue.errors import InvalidType, JobNotFound, PermissionDenied, UnsupportedByEngine
+from telha_queue.job import FINISHED_STATES, JobRecord, JobRecords, JobSpec, Unique
+from telha_queue.model.workflow_rows import Place, RowKeys, child_keys, place_of, place_of_key, step_fields
 from telha_queue.scope import Scope
 
 PAGE_CHILDREN = 250
@@ -128,6 +128,32 @@ class GatherReader(NamedTuple):
             for position, key in zip(page, keys, strict=True):
                 own = found.pop(key, None)  # a record keeps its large payload once that has been loaded
                 yield self._find(scope, shared[position]) if position in shared else own
+
+    def places_of(self, job: JobRecord) -> Iterator[Place]:
+        """Yield a job's own place, and those in the gathers that share it or have done so."""
+        if (place := place_of(job)) is not None:
+            yield place
+        if job.unique_key is not None:
+            prefix = RowKeys(job.scope.key, job.job_id).sharers
+            with suppress(PermissionDenied, UnsupportedByEngine):
+                keys = (key.removeprefix(prefix) for key, _ in self.steps._rows(prefix, _PAGE_STEPS, None))
+                yield from filter(None, (place_of_key(key.decode(errors="replace")) for key in keys))
+
+    def waiters(self, job: JobRecord) -> Iterator[UUID]:
+        """Yield the unfinished workflows whose open gathers wait for a job, directly or through other workflows."""
+        seen, unvisited = {job.job_id}, [job]
+        while unvisited:
+            for place in self.places_of(unvisited.pop()):
+                if place.workflow_id in seen:
+                    continue
+                gather = StoredGather.of(self.steps.get(RowKeys(job.scope.key, place.workflow_id).open_step))
+                if gather is None or (gather.number, gather.generation) != (place.step, place.generation):
+                    continue
+                seen.add(place.workflow_id)
+                workflow = self._find(job.scope, place.workflow_id.bytes)
+                if workflow is not None and workflow.state not in FINISHED_STATES:
+                    unvisited.append(workflow)
+                    yield workflow.job_id
 
     def _shared_ids(self, keys: RowKeys, gather: Any, positions: Sequence[int]) -> dict[int, bytes]:
         prefix = keys.shared(gather.number, gather.generation)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from functools import partial
 from itertools import chain
@@ -19,7 +19,7 @@ from telha_queue.facade.batching import batches
 from telha_queue.gathers import DIRECT_CHILDREN, GatherReader, StoredGather, counter_of
 from telha_queue.job import JobRecord, JobRecords, JobSpec, JobState
 from telha_queue.membership import PARENT_ENDED, Membership, cancelled_for
-from telha_queue.model.workflow_rows import Place, RowKeys, place_of, place_of_key, step_fields
+from telha_queue.model.workflow_rows import Place, RowKeys, place_of, step_fields
 from telha_queue.scope import Scope
 
 RETRIED = "retried"
@@ -71,7 +71,7 @@ def may_be_child(job: JobRecord) -> bool:
     return job.unique_key is not None or place_of(job) is not None
 
 
-def _is_child_failure(error: str) -> bool:
+def is_child_failure(error: str) -> bool:
     """Whether a stored error is `ChildFailed`, alone or as the only type in a group, such as that of a `TaskGroup`."""
     name = error.partition(":")[0]
     return (set(_GROUP_MEMBER.findall(error)) - {*_GROUPS} if name in _GROUPS else {name}) == {"ChildFailed"}
@@ -163,19 +163,9 @@ class Repair:
         """Return one place for each step that has any of these jobs: that with the highest position."""
         by_step: defaultdict[tuple[Scope, Place], list[Place]] = defaultdict(list)
         for job in jobs:
-            for place in self._places_of(job):
+            for place in self._reader.places_of(job):
                 by_step[job.scope, place._replace(position=0)].append(place)
         return [(scope, max(places)) for (scope, _), places in by_step.items()]
-
-    def _places_of(self, job: JobRecord) -> Iterator[Place]:
-        """Yield the job's own place, and those in the gathers that share it."""
-        if (place := place_of(job)) is not None:
-            yield place
-        if job.unique_key is not None:
-            prefix = RowKeys(job.scope.key, job.job_id).sharers
-            with suppress(PermissionDenied, UnsupportedByEngine):
-                keys = (key.removeprefix(prefix) for key, _ in self._reader.steps._rows(prefix, _PAGE_ROWS, None))
-                yield from filter(None, (place_of_key(key.decode(errors="replace")) for key in keys))
 
     def _outcome(self, workflow: JobRecord, place: Place) -> str | None:
         """Return None if there is nothing to report: the workflow still waits, or has only started the job."""
@@ -190,7 +180,7 @@ class Repair:
             self._large_gathers[workflow.job_id] = gather
         if workflow.dead_reason == "cancelled":
             return "cancelled"
-        if not (gather.has_failed and _is_child_failure(workflow.last_error or "")):
+        if not (gather.has_failed and is_child_failure(workflow.last_error or "")):
             return "own_error"
         if Membership(partial(self._reader.get, workflow.scope), self._reader.steps).refuse_retry(workflow):
             return "replaced"

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable
 from telha_queue.causes import cause_of, message_of
 from telha_queue.job import JobRecord, listed_at, position_of
 from telha_queue.render.text import iso_time
+from telha_queue.repair import is_child_failure
 from telha_queue.scope import Scope
 
 MAX_EXAMPLES = 5
@@ -79,7 +80,7 @@ def causes_of(dead: Iterable[JobRecord], now_us: int, text_of: Callable[[JobReco
     """Group dead jobs by normalized error.
 
     Causes are sorted by their jobs of the last five minutes, then of the last hour, then by all their jobs, so that no
-    number of old failures can hide a new one.
+    number of old failures can hide a new one. Workflows that died of their children come last, since they are effects.
     """
     causes: dict[str, Cause] = {}
     for job in sorted(dead, key=position_of, reverse=True):  # a search by id or key is in id order
@@ -87,7 +88,9 @@ def causes_of(dead: Iterable[JobRecord], now_us: int, text_of: Callable[[JobReco
         if text not in causes:
             causes[text] = Cause(text)
         causes[text].add(job)
-    return sorted(
-        causes.values(),
-        key=lambda cause: (-cause.jobs_since(now_us - RECENT_US), -cause.jobs_since(now_us - _HOUR_US), -cause.jobs),
-    )
+
+    def rank(cause: Cause) -> tuple[bool, int, int, int]:
+        recent, last_hour = cause.jobs_since(now_us - RECENT_US), cause.jobs_since(now_us - _HOUR_US)
+        return is_child_failure(cause.examples[0].last_error or ""), -recent, -last_hour, -cause.jobs
+
+    return sorted(causes.values(), key=rank)

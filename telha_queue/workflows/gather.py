@@ -7,14 +7,14 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from datetime import timedelta
 from functools import partial
-from itertools import islice
+from itertools import chain, islice
 from typing import Any, NoReturn
 from uuid import UUID
 
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import BacklogFull, IdempotencyConflict, InvalidArgument, InvalidTransition, UniqueConflict
 from telha_queue.facade.batching import batches
-from telha_queue.gathers import DIRECT_CHILDREN
+from telha_queue.gathers import DIRECT_CHILDREN, GatherReader
 from telha_queue.job import JobRecord, JobSpec, JobState, shown_error, was_replaced, worker_death
 from telha_queue.membership import DEADLINE_PASSED, PARENT_ENDED, RACE_LOST, cancelled_for
 from telha_queue.model.workflow_rows import child_keys
@@ -142,6 +142,7 @@ class Gather:
         self.step = self.step._replace(retry_event=max(retry_event, self.step.retry_event))
         has_room = self._is_late or self._enqueue()
         self.step = self.step._replace(completed=len(self._results))
+        self._refuse_cycle()
         self._store_counts()
         if not has_room:
             self._suspend(POLL_SECS, self._wake_jobs() if self._is_admitted else [])
@@ -157,6 +158,18 @@ class Gather:
         failure = self._failure(min(self._dead, key=self._indexes.__getitem__))
         failure.add_note(f"{len(self._dead)} of {self.step.children} children are dead")
         return failure
+
+    def _refuse_cycle(self) -> None:
+        """Only a shared job can close a cycle. Each workflow has stored its links by now, so the last one finds it."""
+        if not (self.step.shares and self._unfinished):
+            return
+        awaited, waiters = set(self._unfinished), GatherReader.of_queue(self._replay.queue).waiters(self._parent)
+        for job_id in chain([self._parent.job_id], waiters):
+            if job_id in awaited:
+                raise InvalidStep(
+                    f"a child of {self._label} has the unique key of job {job_id}, which is this workflow or waits "
+                    "for it, so neither could finish; give the child another key, or use flow.start"
+                )
 
     def _store_counts(self) -> None:
         """Store what this run has seen of a large gather, and start the job that keeps those counts current."""

@@ -2,12 +2,14 @@
 
 import pytest
 
-from telha_queue import JobState, Unique
+from telha_queue import JobSpec, JobState, Unique
 from telha_queue.bulk import JobFilter
 from telha_queue.errors import StorageError
+from telha_queue.render.causes import causes_of
+from telha_queue.testing import run_due
 from telha_queue.workflows import CONTROL_TASKS, ChildFailed, count_children
 from telha_queue.workflows.shared_children import SharedChildren
-from tests.workflows.harness import ACME, Run
+from tests.workflows.harness import ACME, Run, workflow_task
 from tests.workflows.test_trees import Pages
 
 pytestmark = pytest.mark.quick
@@ -122,3 +124,20 @@ def test_key_that_cannot_be_shared_is_rejected(queue, on_conflict, message):
     specs = pages.specs([7], unique=Unique("page 7", on_conflict=on_conflict))
     record = Run(queue, lambda flow: flow.gather("pages", specs)).run()
     assert (record.dead_reason, message in record.last_error) == ("not_retryable", True)
+
+
+@pytest.mark.parametrize("links", [{"a": "a"}, {"a": "b", "b": "a"}, {"a": "b", "b": "c", "c": "a"}], ids=len)
+@pytest.mark.parametrize("roots", [1, 3], ids=["own children", "shared jobs"])
+def test_cycle_of_unique_keys_is_refused(queue, links, roots):
+    def spec(name):
+        return JobSpec("flow", headers={"name": name}, payload=b"{}", unique=Unique(name))
+
+    def function(flow):
+        flow.gather("next", [spec(links[flow.job.headers["name"]])])
+
+    queue.enqueue_many(ACME, [spec(name) for name in [*links][:roots]])
+    run_due(queue, [workflow_task(function), *CONTROL_TASKS], scope=ACME)
+    workflows = queue.list(ACME, kinds="flow")
+    assert [job.state for job in workflows] == [JobState.DEAD] * len(links)
+    assert sum(job.last_error.startswith("InvalidStep") for job in workflows) == 1
+    assert "ChildFailed" not in causes_of(workflows, queue.now_us())[0].text
