@@ -86,3 +86,19 @@ def test_that_much_space_is_needed_and_suffices(disk):
     leave_free(disk, needed_bytes)
     with Queue.open(disk / "queue") as queue:
         queue.enqueue(ACME, "x")
+
+
+def test_erase_without_room_to_rewrite_says_that_the_data_remains(disk):
+    secret = os.urandom(64)
+    with Queue.open(disk / "queue") as queue:
+        queue.enqueue(ACME, "x", secret)
+        for _ in range(150):
+            queue.enqueue(Scope.named("globex"), "x", os.urandom(20_000))
+        queue.enqueue(ACME, "x", os.urandom(20_000))
+        queue.reopen()
+        leave_free(disk, 2 * MIB)
+        with pytest.raises(StorageFull, match="files still have its data; free disk space and erase it again"):
+            queue.erase(ACME)
+        (disk / "ballast").unlink()
+        queue.erase(ACME)
+    assert not any(secret in path.read_bytes() for path in (disk / "queue").rglob("*") if path.is_file())

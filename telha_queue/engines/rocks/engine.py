@@ -23,7 +23,7 @@ from telha_queue.engines.rocks.snapshots import take_snapshot
 from telha_queue.engines.rules import owned_rows
 from telha_queue.engines.rules import settings as setting_rules
 from telha_queue.engines.rules.workers import WorkerRegistry
-from telha_queue.errors import TooBusy
+from telha_queue.errors import StorageFull, TooBusy
 from telha_queue.job import JobRecords, id_range
 from telha_queue.reports import FsckReport, Pause, Setting, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, warn_if_lookalike
@@ -96,7 +96,12 @@ class RocksEngine(Store, Engine):
             if time.monotonic() > deadline:
                 raise TooBusy("a long call, such as fsck, still needs the deleted rows; erase the scope again later")
             time.sleep(_FORGET_POLL_SECS)
-        self.rewrite_files()
+        try:
+            self.rewrite_files()
+        except StorageFull as error:
+            raise StorageFull(
+                f"the scope is deleted, but files still have its data; free disk space and erase it again: {error}"
+            ) from None
         self.reopen()  # replaces the MANIFEST, which has the first and last key of each former file
 
     def list_by_id_prefix(self, scope: bytes | None, id_prefix: str, before: bytes, limit: int) -> JobRecords:
