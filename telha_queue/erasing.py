@@ -14,7 +14,7 @@ from telha_queue.config import MAX_BATCH_BYTES, SCHEDULE_KIND
 from telha_queue.data import STEPS_FAMILY, family_prefix
 from telha_queue.engines.interface import DataWrite, Engine, JobRecords, OverrideSpec
 from telha_queue.errors import TooBusy
-from telha_queue.job import FINISHED_STATES, JobState
+from telha_queue.job import FINISHED_STATES, JobRecord, JobState
 from telha_queue.model import postponed_rows
 from telha_queue.model.transitions import Operation
 from telha_queue.reports import EraseReport
@@ -24,7 +24,7 @@ ACTOR = "erase"
 MAX_PASSES = 20
 """Each pass removes all the jobs that it finds. Later ones are for jobs that changed or arrived meanwhile."""
 NOTICE_SECS = 2
-"""A worker notices a lost lease within half of this. Until then, the job's handler can still enqueue."""
+"""A handler can still enqueue for half of this after its lease has ended. See facade/running_jobs.py."""
 _PAGE_ROWS = 200
 _UNFINISHED_STATES = JobState.LEASED, JobState.PENDING
 _ROW_PREFIXES = (
@@ -41,6 +41,7 @@ class Erasure:
         self._engine = engine
         self._now_us = now_us
         self._scope = scope
+        self._began_us = now_us()
         self._noticed_at = 0.0
         """The monotonic time by which workers have noticed the leases that were revoked so far."""
 
@@ -60,6 +61,8 @@ class Erasure:
 
     def run(self) -> None:
         """Remove everything. Raises TooBusy if the scope does not become empty."""
+        if (None, ACTOR) in self._pauses():  # an interrupted erase may have just revoked leases
+            self._noticed_at = time.monotonic() + NOTICE_SECS
         # Cancelling a job releases its dependents and guards, which no worker may start.
         self._engine.pause(self._scope, None, ACTOR, self._now_us())
         for _ in range(MAX_PASSES):
@@ -83,14 +86,19 @@ class Erasure:
             for page in self._pages(state):
                 has_found = True
                 self._engine.operate_many(page, Operation.CANCEL, ACTOR, self._now_us())
-                if state is JobState.LEASED:
-                    self._noticed_at = time.monotonic() + NOTICE_SECS
         for archived in False, True:
             for state in FINISHED_STATES:
                 for page in self._pages(state, archived=archived):
                     has_found = True
+                    if any(map(self._may_still_run, page)):
+                        self._noticed_at = time.monotonic() + NOTICE_SECS
                     self._engine.purge_many(self._scope, [job.job_id.bytes for job in page])
         return has_found
+
+    def _may_still_run(self, job: JobRecord) -> bool:
+        """Whether a job was cancelled by this erase or just before it, so that its handler may be about to enqueue."""
+        is_recent = (job.ended_at or 0) > self._began_us - NOTICE_SECS * 1_000_000
+        return is_recent and job.dead_reason == "cancelled" and job.lease_generation > 0
 
     def _delete_rows(self) -> None:
         for prefix in _ROW_PREFIXES:

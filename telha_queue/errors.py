@@ -147,11 +147,13 @@ class UniqueConflict(JobError):
     `job_id` is the job that holds the key and `state` is its state as an int. See `Unique.on_conflict`.
     """
 
-    def __init__(self, job_id: UUID, *, state: int) -> None:
-        super().__init__(
-            f"job {job_id} holds this unique key: it is {_state_name(state)}; "
-            "if it belongs to another task, put each task's name in its keys"
+    def __init__(self, job_id: UUID, *, state: int, is_caller: bool = False) -> None:
+        remedy = (
+            "it is the job that makes this call, so its next run would not be stored; use Unique.one_waiting(key)"
+            if is_caller
+            else "if it belongs to another task, put each task's name in its keys"
         )
+        super().__init__(f"job {job_id} holds this unique key: it is {_state_name(state)}; {remedy}")
         self.job_id = job_id
         self.state = state
 

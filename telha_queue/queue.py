@@ -70,7 +70,7 @@ from telha_queue.facade.batch_sizes import separate_batch_sizes
 from telha_queue.facade.full_limits import separate_limits
 from telha_queue.facade.process_settings import ProcessSettings
 from telha_queue.facade.repeated_keys import Holder, adopt_payloads, read_holder, resolve_conflicts
-from telha_queue.facade.running_jobs import require_not_erased
+from telha_queue.facade.running_jobs import check_enqueue, check_transaction, running
 from telha_queue.facade.throttling import MayHold, throttle
 from telha_queue.facade.waiting import (
     MAX_TICKET,
@@ -157,6 +157,8 @@ class Queue(QueueBase):
     fails, the StorageError's `outcome` is "unknown": the change may be applied but not on disk.
     """
 
+    _joins_transaction = False
+    """True for the result of `using`, which can only write."""
     _is_shared = False
     _survives_fork = False
     _connect_again: Callable[[], Queue] | None = None
@@ -311,10 +313,11 @@ class Queue(QueueBase):
         now_us = self._now_us()
         specs = jobs if type(jobs) is list else check.spec_list("jobs", jobs)
         check.specs_in_scope(scope, specs)
-        require_not_erased(scope)
         candidates: builtins.list[Any] = new_jobs(
             specs, self._max_payload_bytes, now_us, check.flag("atomic", atomic), exact_now_us=self._exact_now_us
         )
+        if running.get() is not None:
+            check_enqueue(self, scope, [job for job in candidates if isinstance(job, NewJob)])
         if candidates and key not in self._named_scopes and scope.name is not None:
             self._store_scope_name(key, scope.name)
         while True:
@@ -1324,7 +1327,7 @@ class Queue(QueueBase):
         """Permanently delete a scope's jobs, archive, steps, output, stored schedules, settings and name.
 
         Returns what the scope had. `dry_run` only counts. Running jobs lose their leases, so nothing that they write
-        under those is stored, and those of an `App` can no longer enqueue its tasks into the scope. If there are any,
+        under those is stored, and their handlers can no longer enqueue into the scope. If there are any,
         the call waits two seconds for their workers to notice. Stop the other programs that enqueue into the scope
         first, because a new job creates it again.
 
@@ -1512,8 +1515,8 @@ class Queue(QueueBase):
         return None if calls is None or is_overridden else calls.combiner
 
     def _commit(self, work: WriteSet, needs_sync: bool) -> TransactionResult:
+        check_transaction(self, work)
         for scope in work.groups:
-            require_not_erased(scope)
             if scope.key not in self._named_scopes and scope.name is not None:
                 self._store_scope_name(scope.key, scope.name)
         groups, debounced, now_us = [], [], self._now_us()

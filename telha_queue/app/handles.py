@@ -13,7 +13,6 @@ from uuid import UUID
 
 from telha_queue._internal.retry_period import Unanswered, run_until
 from telha_queue._internal.times import to_secs
-from telha_queue.app.handlers import refuse_between_steps
 from telha_queue.app.source import QueueSource
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.errors import InvalidType, JobFailed, NotEnded, ServerUnreachable, TooBusy
@@ -276,8 +275,6 @@ class WorkflowHandle(Handle[R_co]):
         The rules of `telha_queue.workflows.send_signal` apply. If a workflow calls this outside a step without an
         idempotency key, any later step ends that workflow with InvalidStep.
         """
-        if idempotency_key is None:
-            refuse_between_steps(f"sends the signal {name!r}", "send it in flow.step")
         send_signal(self._source.queue(), self.scope, self.job_id, name, value, idempotency_key=idempotency_key)
 
     async def signal_async(self, name: str, value: object = True, *, idempotency_key: str | None = None) -> None:

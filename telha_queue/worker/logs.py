@@ -16,8 +16,8 @@ import sys
 from contextlib import suppress
 from datetime import UTC, datetime
 
+from telha_queue.facade.running_jobs import running_record
 from telha_queue.job import JobRecord
-from telha_queue.tasks.running import current_job
 
 PROCESS_VARIABLE = "TELHA_WORKER_PROCESS"
 """Holds the number of a supervised worker process, from 1. Applications may read it."""
@@ -69,7 +69,7 @@ def _fields(record: logging.LogRecord) -> dict[str, object]:
     }
     if number := os.environ.get(PROCESS_VARIABLE):
         fields["process"] = int(number) if number.isdecimal() else number
-    if (job := current_job.get()) is not None:
+    if (job := running_record()) is not None:
         fields |= job_fields(job)
     fields |= getattr(record, "telha_job", {})
     if record.exc_info and isinstance(record.exc_info[1], TracebackText):

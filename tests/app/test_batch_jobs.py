@@ -55,5 +55,5 @@ def test_a_single_task_has_one_job_and_a_direct_call_none(app: App) -> None:
 
     with app.testing():
         assert check.enqueue().result(0)
-    with pytest.raises(JobError, match="no job of an App is running"):
+    with pytest.raises(JobError, match="no job is running"):
         check()

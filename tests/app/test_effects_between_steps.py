@@ -7,6 +7,8 @@ import pytest
 
 from telha_queue import AsyncFlow, Flow
 from telha_queue.errors import JobFailed
+from telha_queue.worker import task
+from telha_queue.workflows import send_signal
 
 
 @pytest.fixture
@@ -18,12 +20,20 @@ def mail(app):
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("form", ["plain", "options", "by name"])
+@pytest.mark.parametrize("form", ["plain", "options", "by name", "queue", "many", "transaction", "explicit task"])
 def test_enqueue_between_steps_is_refused(app, mail, form):
+    def in_transaction():
+        with app.queue.transaction() as tx:
+            tx.enqueue(app.scope, "elsewhere")
+
     enqueue = {
         "plain": mail.enqueue,
         "options": mail.options(scope="acme").enqueue,
         "by name": lambda: app.enqueue("elsewhere"),
+        "queue": lambda: app.queue.enqueue(app.scope, "elsewhere"),
+        "many": lambda: app.queue.enqueue_many(app.scope, [mail.spec()]),
+        "transaction": in_transaction,
+        "explicit task": lambda: task("elsewhere")(lambda job: None).enqueue(app.queue, app.scope),
     }[form]
 
     @app.workflow
@@ -179,3 +189,44 @@ def test_worker_refuses_it_too(live_app):
     with live_app.worker(), pytest.raises(JobFailed, match=r"InvalidStep.*flow\.start"):
         order.enqueue().result(timeout_secs=30)
     assert len(live_app.queue.list(kinds="mail")) == 2
+
+
+@pytest.mark.quick
+def test_send_signal_between_steps_is_refused(app):
+    @app.workflow
+    def order(flow: Flow) -> None:
+        send_signal(app.queue, app.scope, flow.job.job_id, "paid")
+        flow.wait("paid")
+
+    with app.testing(), pytest.raises(JobFailed, match=r"InvalidStep.*sends a signal.*flow\.step"):
+        order.enqueue().result(timeout_secs=60)
+
+
+def test_enqueue_that_shares_a_write_is_refused(live_app):
+    @live_app.task
+    def mail() -> None: ...
+
+    @live_app.workflow
+    async def order(flow: AsyncFlow) -> None:
+        await mail.enqueue_async()
+        await flow.step("after", int)
+
+    asyncio.run(mail.enqueue_async())  # the first call of a task runs in a thread
+    with live_app.worker(only=[order]), pytest.raises(JobFailed, match=r"InvalidStep.*between steps"):
+        order.enqueue().result(timeout_secs=60)
+
+
+@pytest.mark.quick
+def test_jobs_that_a_test_runs_meanwhile_are_not_the_workflows(app, mail):
+    @app.task(on_dead=mail, max_attempts=1)
+    def charge() -> None:
+        raise ValueError
+
+    @app.workflow
+    def order(flow: Flow) -> None:
+        with pytest.raises(JobFailed):
+            charge.options(idempotency_key="charge").enqueue().result(timeout_secs=60)
+        flow.step("after", int)
+
+    with app.testing():
+        order.enqueue().result(timeout_secs=60)

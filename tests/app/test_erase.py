@@ -2,11 +2,16 @@
 
 import asyncio
 import threading
+from contextvars import copy_context
 
 import pytest
 
-from telha_queue import App, Scope, current_job, current_jobs
+from telha_queue import App, Queue, Scope, current_job, current_jobs, erasing
 from telha_queue.errors import JobNotFound
+from telha_queue.facade.running_jobs import TRUST_US
+from telha_queue.testing import ManualClock, memory_queue
+from telha_queue.worker import Worker, task
+from telha_queue.worker.leasing.cancellations import CancellationWatcher
 from tests.owners import end_owners
 from tests.polling import TIMEOUT_SECS, wait_until
 
@@ -27,6 +32,16 @@ def crawl() -> None:
     with pytest.raises(JobNotFound):
         index.enqueue("late")
     index.options(scope=GLOBEX).enqueue("refused")
+
+
+@task("explicit", process=True)
+def explicit_crawl(job) -> None:
+    with Queue.open(job.payload.decode(), shared=True) as queue:
+        queue.enqueue(ACME, index.kind)
+        wait_until(lambda: not queue.scopes() and not queue.paused())  # the erase has stopped waiting
+        with pytest.raises(JobNotFound):
+            queue.enqueue(ACME, index.kind)
+        queue.enqueue(GLOBEX, index.kind)
 
 
 def test_no_way_to_enqueue_brings_the_scope_back(live_app):
@@ -97,14 +112,93 @@ def test_cancelled_job_can_still_enqueue(live_app):
     assert len(live_app.queue.list(ACME, kinds="clean_up")) == 1
 
 
-def test_task_in_a_process(request, tmp_path):
+@pytest.mark.parametrize("is_explicit", [False, True], ids=["app", "explicit"])
+def test_task_in_a_process(request, tmp_path, is_explicit):
     request.addfinalizer(lambda: end_owners(tmp_path))
     request.addfinalizer(process_app.close)
     process_app._source.relocate(App(tmp_path / "jobs")._source.location)
     queue = process_app.queue
-    crawl.options(scope=ACME).enqueue()
-    with process_app.worker(only=[crawl]):
+    queue.enqueue_many(ACME, [explicit_crawl.spec(bytes(tmp_path / "jobs")) if is_explicit else crawl.spec()])
+    with process_app.worker(only=[crawl, explicit_crawl], tasks=[explicit_crawl]):
         wait_until(lambda: queue.list(ACME, kinds=index.kind))
         queue.erase(ACME)
         wait_until(queue.scopes)
     assert queue.scopes() == [GLOBEX]
+
+
+@pytest.fixture
+def stalled(monkeypatch):
+    """A queue and its clock. No worker notices a cancellation, as if its process were stopped."""
+    monkeypatch.setattr(CancellationWatcher, "start", lambda watcher: None)
+    monkeypatch.setattr(erasing, "NOTICE_SECS", 0)
+    with memory_queue(clock=(clock := ManualClock())) as queue:
+        yield queue, clock
+
+
+def run_one(queue, handler):
+    """Run a job of an explicit task, and wait for its handler."""
+    has_returned = threading.Event()
+
+    @task("export")
+    def export(job):
+        try:
+            handler(job)
+        finally:
+            has_returned.set()
+
+    export.enqueue(queue, ACME)
+    with Worker(queue, tasks=[export], scope=ACME):
+        assert has_returned.wait(TIMEOUT_SECS)
+
+
+def test_stalled_worker_reads_before_an_explicit_task_enqueues(stalled):
+    (queue, clock), refused = stalled, []
+
+    def handler(job):
+        queue.erase(ACME)
+        clock.advance(TRUST_US / 1e6 + 0.1)
+        with pytest.raises(JobNotFound):
+            job.queue.enqueue(ACME, "follow_up", b"card")
+        refused.append(bool(job.lost))
+
+    run_one(queue, handler)
+    assert (refused, queue.scopes()) == ([False], [])
+
+
+def test_one_read_confirms_a_lease_for_a_while(stalled, monkeypatch):
+    (queue, clock), reads, counts, check_leases = stalled, [], [], Queue.check_leases
+    monkeypatch.setattr(Queue, "check_leases", lambda *args: reads.append(1) or check_leases(*args))
+
+    def handler(job):
+        for secs in 0, TRUST_US / 1e6 + 0.1, 0:
+            clock.advance(secs)
+            queue.enqueue(ACME, "follow_up")
+            counts.append(len(reads))
+
+    run_one(queue, handler)
+    assert counts == [0, 1, 1]
+
+
+def test_thread_that_outlives_a_purged_job_can_enqueue(stalled):
+    (queue, clock), contexts = stalled, []
+    run_one(queue, lambda job: contexts.append(copy_context()))
+    assert queue.purge(ACME, [job.job_id for job in queue.list(ACME)])
+    clock.advance(60)
+    assert contexts[0].run(queue.enqueue, ACME, "later").is_new
+
+
+def test_one_job_of_a_batch_stands_for_its_scope(stalled, monkeypatch):
+    (queue, clock), reads, check_leases, has_returned = stalled, [], Queue.check_leases, threading.Event()
+    monkeypatch.setattr(Queue, "check_leases", lambda *args: reads.append(1) or check_leases(*args))
+
+    @task("embed", batch=3)
+    def embed(jobs):
+        clock.advance(TRUST_US / 1e6 + 0.1)
+        for _ in jobs:
+            queue.enqueue(ACME, "follow_up")
+        has_returned.set()
+
+    queue.enqueue_many(ACME, [embed.spec()] * 3)
+    with Worker(queue, tasks=[embed], scope=ACME):
+        assert has_returned.wait(TIMEOUT_SECS)
+    assert (len(reads), len(queue.list(ACME, kinds="follow_up"))) == (1, 3)

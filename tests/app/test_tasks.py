@@ -54,7 +54,7 @@ def test_calling_a_task_calls_its_function(app: App) -> None:
     task = app.task()(add)
     assert (task(2, b=3), asyncio.run(double(4))) == (5, 8)
     assert (task.kind, task.__doc__, inspect.signature(task)) == ("add", add.__doc__, inspect.signature(add))
-    with pytest.raises(JobError, match="no job of an App is running"):
+    with pytest.raises(JobError, match="no job is running"):
         current_job()
 
 

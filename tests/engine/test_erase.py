@@ -1,6 +1,7 @@
 """`Queue.erase` removes one scope and leaves the others alone."""
 
 from itertools import count
+from types import SimpleNamespace
 
 import pytest
 
@@ -148,3 +149,19 @@ def test_erase_needs_one_scope(queue, assert_rejected):
     for scope, dry_run in (None, False), ("acme", False), (ACME, "no"):
         with assert_rejected(queue, InvalidArgument):
             queue.erase(scope, dry_run=dry_run)
+
+
+@pytest.mark.parametrize("cause", ["running", "just cancelled", "interrupted", "none"])
+def test_erase_waits_for_handlers_that_may_trust_their_leases(queue, monkeypatch, cause):
+    waits = []
+    monkeypatch.setattr(erasing, "NOTICE_SECS", 600)
+    monkeypatch.setattr(erasing, "time", SimpleNamespace(monotonic=lambda: 1.0, sleep=waits.append))
+    job = queue.enqueue(ACME, "x")
+    if cause in ("running", "just cancelled"):
+        queue.lease_next(ACME, worker_id="w")
+    if cause == "just cancelled":
+        queue.cancel(ACME, job.job_id)
+    if cause == "interrupted":
+        queue.pause(ACME, actor=erasing.ACTOR)
+    queue.erase(ACME)
+    assert max(waits) == (0 if cause == "none" else 600)

@@ -14,7 +14,7 @@ import pytest
 from click.testing import CliRunner
 from sqlalchemy import text
 
-from telha_queue import App, Flow, JobState, QueueConfig, connect_async, current_job, current_jobs, errors
+from telha_queue import App, Flow, JobState, QueueConfig, Unique, connect_async, current_job, current_jobs, errors
 from telha_queue.bulk import JobFilter
 from telha_queue.cli.app import telha
 from telha_queue.config import GUARD_KIND
@@ -467,3 +467,17 @@ def test_workflows_child_writes_once_although_workers_are_killed(app, postgres, 
         assert handle.result(90) == sum(range(40))
     assert ledger.amounts() == [*range(40)]
     assert any(job.crashes for job in app.queue.list(kinds="charge"))
+
+
+def test_next_run_can_follow_the_block_in_its_transaction(app, connect):
+    @app.task(max_attempts=1)
+    def sync(page: int) -> None:
+        if page == 1:
+            with current_job().completing(using=(connection := connect())):
+                connection.execute("SELECT 1")
+            keyed.using(connection).enqueue(2)
+            connection.commit()
+
+    keyed = sync.options(unique=Unique("sync"))
+    keyed.enqueue(1)
+    assert [job.state for job in run_due(app.queue, app.tasks)] == [JobState.COMPLETED] * 2

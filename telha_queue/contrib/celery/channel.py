@@ -16,6 +16,7 @@ from telha_queue import JobSpec, JobState, Queue, Scope
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.contrib.celery.bindings import TRANSIENT_SECS, Binding, Bindings, drop_abandoned
 from telha_queue.contrib.celery.consumers import Consumers
+from telha_queue.contrib.celery.erased import require_not_erased
 from telha_queue.contrib.celery.messages import RawMessage, kind_prefix, to_job
 from telha_queue.contrib.celery.options import Options
 from telha_queue.contrib.celery.overflow import Overflow, continues_accepted_work
@@ -47,7 +48,9 @@ class Channel(virtual.Channel):
         """The auto-delete and exclusive queues that this channel has declared, with their bindings."""
         self._cancellations: dict[str, ExitStack] = {}
         """By consumer tag."""
-        self.consumers = Consumers(self._queue, self._options, partial(self.Message, channel=self), connection.notify)
+        self._broker: str = connection.client.hostname
+        new_message = partial(self.Message, channel=self)
+        self.consumers = Consumers(self._queue, self._broker, self._options, new_message, connection.notify)
 
     # Queues and bindings
 
@@ -124,6 +127,7 @@ class Channel(virtual.Channel):
             self._enqueue(self._options.scope_of(name), job._replace(group=_group_of(message), cost=_cost_of(message)))
 
     def _enqueue(self, scope: Scope, job: JobSpec) -> None:
+        require_not_erased(self._queue, self._broker, scope)
         try:
             self._queue.enqueue(
                 scope,

@@ -11,6 +11,7 @@ from typing import Any, Protocol
 
 from telha_queue import JobRecord, JobState, Queue, Scope
 from telha_queue.config import MAX_BATCH_JOBS
+from telha_queue.contrib.celery import erased
 from telha_queue.contrib.celery.bindings import Bindings, Sweeper
 from telha_queue.contrib.celery.deliveries import Deliveries
 from telha_queue.contrib.celery.dispatch import Dispatcher
@@ -49,7 +50,12 @@ class Consumers:
     """Delivers messages to a channel's consumers, within its prefetch limit."""
 
     def __init__(
-        self, queue: Queue, options: Options, new_message: Callable[[RawMessage], Any], notify: Callable[[], None]
+        self,
+        queue: Queue,
+        broker: str,
+        options: Options,
+        new_message: Callable[[RawMessage], Any],
+        notify: Callable[[], None],
     ) -> None:
         self.deliveries = Deliveries(queue, options.lease_ttl_secs)
         self.prefetch_count = 0
@@ -57,6 +63,7 @@ class Consumers:
         self.worker: TaskReceiver | None = None
         """The Celery worker whose tasks these consumers receive, if any."""
         self._queue = queue
+        self._broker = broker
         self._options = options
         self._new_message = new_message
         self._notify = notify
@@ -172,7 +179,12 @@ class Consumers:
             self.deliveries.settle(tag, WORKER_LOST)
             return None
         try:
-            message = self._new_message(to_message(job, tag))
+            raw = to_message(job, tag)
+            # Only a Celery worker keeps a job leased for as long as its task runs.
+            raw["properties"].pop(erased.PROPERTY, None)
+            if self.worker is not None and not no_ack:
+                raw["properties"][erased.PROPERTY] = erased.describe_lease(job, self._broker)
+            message = self._new_message(raw)
         except (ValueError, LookupError, TypeError, AttributeError) as error:
             self.deliveries.reject(tag, f"the payload is not a kombu message: {error!r}", requeue=False)
             return None

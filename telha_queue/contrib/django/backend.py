@@ -217,7 +217,7 @@ class TelhaBackend(BaseTaskBackend):
 
     @cached_property
     def _function(self) -> Callable[[Job], object]:
-        return task_handler(self._run)  # provides `current_job`
+        return task_handler(self._run)
 
     def _handler(self, kind: str) -> worker.BytesTask[object]:
         handler = worker.task(kind, keeps_result=True, max_attempts=self._options.max_attempts)(self._function)

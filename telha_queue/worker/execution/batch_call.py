@@ -7,11 +7,11 @@ from collections.abc import Iterable, Mapping, Sequence, Set, Sized
 from contextlib import AsyncExitStack
 from typing import Any, SupportsIndex
 
+from telha_queue.facade.running_jobs import RunningBatch, running
 from telha_queue.tasks.forks import ForkBoundary
 from telha_queue.tasks.job import Job
 from telha_queue.tasks.outcome import Failed, Outcome
 from telha_queue.tasks.retry_classification import Permanent
-from telha_queue.tasks.running import batch_scopes, current_job
 from telha_queue.tasks.task import AnyTask
 
 
@@ -52,8 +52,7 @@ async def run_batch_handler(task: AnyTask, attempts: Sequence[Attempt]) -> None:
     """Call the handler, unless there is no job, and store each job's value or error."""
     if not attempts:
         return
-    current_job.set(attempts[0].job.record if len(attempts) == 1 else None)
-    batch_scopes.set(frozenset(attempt.job.scope for attempt in attempts))
+    running.set(RunningBatch(attempt.job for attempt in attempts))
     defaults = task._default_arguments
     rows = [defaults | attempt.arguments if defaults else attempt.arguments for attempt in attempts]
     columns = {name: _Column(row[name] for row in rows) for name in rows[0]}

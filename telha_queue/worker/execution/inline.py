@@ -16,6 +16,7 @@ from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue.config import SCHEDULE_KIND
 from telha_queue.engines.lease_status import status_of
 from telha_queue.errors import ConfigError, JobNotFound, LeaseConflict
+from telha_queue.facade.running_jobs import running
 from telha_queue.job import Exact, JobRecord
 from telha_queue.queue import Queue
 from telha_queue.schedules.periodic import HANDOVER, PeriodicScheduler
@@ -117,6 +118,7 @@ def run_due(
         results.append(_write_outcome(Job(record, queue, by_kind[record.kind]), Requeued()))
 
     with ExitStack() as cleanup:
+        cleanup.callback(running.reset, running.set(None))  # a handler that waits here does not make these enqueues
         if _loop is None:
             cleanup.callback(loop.stop)
         if _kept_open is None:

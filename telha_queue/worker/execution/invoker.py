@@ -21,12 +21,12 @@ from typing import Any, TypeVar
 from telha_queue._internal._worker import Ending
 from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.config import HARD_PAYLOAD_BYTES
+from telha_queue.facade.running_jobs import running
 from telha_queue.tasks.codecs.typed import TypedCodec
 from telha_queue.tasks.forks import ForkBoundary
 from telha_queue.tasks.job import Job
 from telha_queue.tasks.outcome import CANCELLED, DONE, Done, Failed, Outcome, failure_of, limit_result_size
 from telha_queue.tasks.retry_classification import ErrorRules, Released, classify_exception
-from telha_queue.tasks.running import current_job
 from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.after_middleware import finish_blocks, has_unfinished_block
 from telha_queue.worker.execution.batch_call import Attempt, fail_remaining, retry_if_shared, run_batch_handler
@@ -88,7 +88,7 @@ class Invoker:
         if task.limits.batch is not None:
             return await _finish_blocks_async(jobs, await self._call_batch(task, jobs), self._warnings)
         [job] = jobs
-        current_job.set(job.record)  # no reset needed: the context belongs to this asyncio task and the tasks it starts
+        running.set(job)  # no reset needed: the context belongs to this asyncio task and the tasks it starts
         if self._has_hooks:
             job._resources = self.lifespan.resources
         try:
@@ -107,7 +107,7 @@ class Invoker:
         return outcomes if job._completion is None else await _finish_blocks_async(jobs, outcomes, self._warnings)
 
     def _call_single(self, task: AnyTask, job: Job) -> Outcome:
-        current_job.set(job.record)
+        running.set(job)
         if self._has_hooks:
             job._resources = self.lifespan.resources
         try:
@@ -197,7 +197,7 @@ class Invoker:
         """Enter the job's middleware and decode its payload. An error keeps only this job from the handler."""
         job = attempt.job
         job.resources = self.lifespan.resources
-        current_job.set(job.record)
+        running.set(job)
         try:
             for layer in self._layers(task):
                 if not is_async_manager(manager := create_manager(layer, job)):
@@ -213,7 +213,7 @@ class Invoker:
 
     async def _exit(self, task: AnyTask, attempt: Attempt) -> Outcome:
         """Exit the job's middleware, which may replace or suppress its exception, and classify what remains."""
-        current_job.set(attempt.job.record)
+        running.set(attempt.job)
         error, attempt.error = attempt.error, None  # its traceback refers to the attempt
         try:
             if error is None:

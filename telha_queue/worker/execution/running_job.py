@@ -9,9 +9,10 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Self
 
-from telha_queue._internal._worker import RunningJobBase
+from telha_queue._internal._worker import Phase, RunningJobBase
 from telha_queue._internal.locks import renew_in_forks
 from telha_queue.errors import JobError, LeaseConflict
+from telha_queue.facade.running_jobs import RevocableJob, confirm_lease
 from telha_queue.job import JobRecord, LeaseStatus
 from telha_queue.keeper import Held
 from telha_queue.queue import Queue
@@ -28,7 +29,7 @@ _BACKGROUND_WAIT_SECS = 0.25
 """Long enough that a report is normally stored when its call returns, even if another thread writes it."""
 
 
-class RunningJob(RunningJobBase, Job):
+class RunningJob(RunningJobBase, Job, RevocableJob):
     """A leased job with its task and execution state. It is also the `Job` that the handler receives.
 
     Its attributes must not refer back to it: a cycle would keep each payload in memory until a garbage collection.
@@ -54,6 +55,13 @@ class RunningJob(RunningJobBase, Job):
     def is_waiting(self) -> bool:
         """True until the job is started or has an outcome."""
         return not (self.started_ns or self.has_outcome)
+
+    @property
+    def _is_running(self) -> bool:
+        return self.phase is not Phase.FINISHING and not self._has_written_outcome
+
+    def _confirm_lease(self) -> bool:
+        return confirm_lease(self.queue, self.record)
 
     def end_lease(self, status: LeaseStatus) -> None:
         """Notify the handler that its lease has ended."""

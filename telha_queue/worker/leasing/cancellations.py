@@ -54,10 +54,12 @@ class CancellationWatcher:
                     self._interrupt(holder)
 
     def _read(self, jobs: Sequence[RunningJob]) -> None:
-        now = time.monotonic()
+        now, now_us = time.monotonic(), self._queue._now_us()
         statuses = self._queue.check_leases([job.record for job in jobs])
         for job, status in zip(jobs, statuses, strict=True):
             job.checked_at = now
+            if status == "held":
+                job._confirmed_us = now_us
             # "lost" is left to the renewal, because the handler may have just finished the job itself.
             if status == "cancelled" or (status == "missing" and _unfinished(job)):
                 job.end_lease(status)

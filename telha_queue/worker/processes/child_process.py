@@ -26,13 +26,13 @@ from typing import NamedTuple
 from telha_queue._internal.locks import renew_in_forks
 from telha_queue._internal.platform import HANGUP_SIGNAL, IS_LINUX, IS_WINDOWS
 from telha_queue.errors import ConfigError, JobError
+from telha_queue.facade.running_jobs import RevocableJob, running_record
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.tasks.forks import ForkBoundary, flush_output
 from telha_queue.tasks.job import Job
 from telha_queue.tasks.outcome import Failed, Outcome, failure_of, free_locals
 from telha_queue.tasks.retry_classification import ErrorRules, classify_exception
-from telha_queue.tasks.running import current_job
 from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.event_loop import LoopThread
 from telha_queue.worker.execution.inherited_locks import free_locks_in_forks
@@ -60,7 +60,7 @@ class ChildSettings(NamedTuple):
     hooks: Hooks
 
 
-class _ChildJob(Job):
+class _ChildJob(Job, RevocableJob):
     """A job that sends its operations to the worker, which also throttles its progress.
 
     Thread-safe. Threads started by the handler may still call it after the attempt has finished.
@@ -93,9 +93,20 @@ class _ChildJob(Job):
         self._require_task_process("stats()")
         self._request(pipe.STATS, detail.encode())
 
-    def _require_stored(self) -> None:
-        if not self._is_closed and os.getpid() == self._channel.pid:  # otherwise the worker would not reply
+    @property
+    def _is_running(self) -> bool:
+        return not self._is_closed
+
+    def _confirm_lease(self) -> bool:
+        if os.getpid() != self._channel.pid:  # the worker's reply would go to the task's process
+            return False
+        try:
             self._request(pipe.REQUIRE_STORED, b"")
+        except JobError as error:
+            if type(error) is not JobError:  # that means only that the lease or the attempt has ended
+                raise
+            return False
+        return True
 
     def _require_task_process(self, call: str) -> None:
         """A fork would wait forever for the worker's reply, which the task's process reads."""
@@ -217,7 +228,7 @@ class _Channel:
 
     def send_log(self, body: bytes) -> None:
         """Send a log record, with the current job's number if called from its handler's context."""
-        record = current_job.get()
+        record = running_record()
         number = next((number for number, job in self._active.items() if job.record is record), pipe.NO_JOB)
         self.send(pipe.encode_message(pipe.LOG, number, body))
 

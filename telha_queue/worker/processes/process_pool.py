@@ -30,12 +30,12 @@ from weakref import WeakSet, ref
 from telha_queue._internal.platform import IS_LINUX, IS_WINDOWS
 from telha_queue._internal.process import describe_exit, pidfd_open, reserve_standard_descriptors
 from telha_queue.errors import ConfigError, JobError
+from telha_queue.facade.running_jobs import running
 from telha_queue.tasks.emitting import detach_output
 from telha_queue.tasks.job import Lost
 from telha_queue.tasks.outcome import Failed, Outcome, Requeued, failure_of, format_error
 from telha_queue.tasks.output_writer import OutputWriter
 from telha_queue.tasks.retry_classification import ErrorRules, classify_exception
-from telha_queue.tasks.running import current_job
 from telha_queue.tasks.task import AnyTask
 from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.execution.stacks import process_stack
@@ -435,7 +435,8 @@ class _Child:
             elif tag == pipe.STATS:
                 job.stats(content.decode())
             elif tag == pipe.REQUIRE_STORED:
-                job._require_stored()
+                if not job._confirm_lease():
+                    raise JobError("the lease has ended")
             elif tag == pipe.EMIT_CHECKED:
                 _writer_of(job).add(content)
             elif tag == pipe.OPEN_OUTPUT:
@@ -506,11 +507,11 @@ def _shutdown(connection: Connection) -> None:
 
 
 def _log(job: RunningJob | None, content: bytes) -> None:
-    token = current_job.set(None if job is None else job.record)
+    token = running.set(job)
     try:
         deliver(content)
     finally:
-        current_job.reset(token)
+        running.reset(token)
 
 
 def _writer_of(job: RunningJob) -> OutputWriter:

@@ -7,6 +7,7 @@ import socket
 
 from celery import Celery, shared_task
 
+from telha_queue.errors import JobNotFound
 from tests.polling import wait_until
 
 app = Celery(set_as_current=False)
@@ -61,3 +62,17 @@ def gated(self, address):
 @shared_task(name="poison", acks_late=True, reject_on_worker_lost=True)
 def poison():
     os.kill(os.getpid(), signal.SIGKILL)
+
+
+@shared_task(name="fan_out", ignore_result=True)
+def fan_out(address):
+    """Publish before and after the test answers, and tell it how the second call ended."""
+    with socket.socket(socket.AF_UNIX) as gate:
+        gate.connect(address)
+        echo.apply_async(["first"], queue="idle")
+        gate.sendall(b"1")
+        gate.recv(1)
+        try:
+            echo.apply_async(["late"], queue="idle")
+        except JobNotFound:
+            gate.sendall(b"refused")
