@@ -67,10 +67,15 @@ class Completion(NamedTuple):
     undecided: Undecided | None = None
     output: _Closable | None = None
     """The `OutputWriter` of a handler that has ended. It is closed after the middleware."""
+    unentered: str | None = None
+    """The name of a `completing` or `releasing` call whose block has not begun."""
 
 
 class Completing(ContextDecorator):
     """A context manager for `with` or `async with`, whose value is a `Transaction`."""
+
+    on_entry: Callable[[], None]
+    """Set by `Job.completing`."""
 
     def __init__(
         self,
@@ -86,6 +91,7 @@ class Completing(ContextDecorator):
         self._on_written = on_written
 
     def __enter__(self) -> Transaction:
+        self.on_entry()
         return self._open(self._queue._shared_transaction())
 
     def __exit__(self, error_type: object, *details: object) -> None:
@@ -160,10 +166,12 @@ class CompletingInTransaction(Completing):
         self._view: Any = queue.using(connection)  # raises unless the queue is in PostgreSQL
 
     def __enter__(self) -> Transaction:
+        self.on_entry()
         self._begin(self._view)
         return self._tx
 
     async def __aenter__(self) -> Transaction:
+        self.on_entry()
         await self._lend(self._begin)
         return self._tx
 

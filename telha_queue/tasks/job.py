@@ -11,7 +11,7 @@ import os
 import threading
 import time
 from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
 from datetime import timedelta
 from functools import partial
 from operator import methodcaller
@@ -145,6 +145,9 @@ class RunningWorkflow(Protocol):
     @property
     def is_in_step(self) -> bool:
         """Whether a step has begun and not ended."""
+
+    def on_enqueue(self, kind: str) -> None:
+        """Halt the run, now or at its next step, if the caller enqueues a job without a key between steps."""
 
     def on_emit(self, writer: Any, items: Sequence[bytes]) -> None:
         """Append emitted items to the job's `OutputWriter`, now or later, or drop them."""
@@ -328,14 +331,29 @@ class Job(JobBase):
         add_completion = methodcaller("complete", self.record, result=result, late=self._task.limits.late)
         if using is None or getattr(queue, "_ignores_using", False):
             self._require_no_external_commit("completing() without using")
-            return Completing(queue, add_completion, self._flush, partial(on_end, Ending.COMPLETED))
+            block = Completing(queue, add_completion, self._flush, partial(on_end, Ending.COMPLETED))
+            block.on_entry = self._expect_entry("completing")
+            return block
         if self._ending is Ending.DEFERRED:
             raise JobError("completing() cannot be repeated, because its first block has committed the job's rows")
         self._stop_waiting_for_progress()
         self._completion = self._completion or Completion()
-        return CompletingInTransaction(
+        block = CompletingInTransaction(
             using, queue, self.record, add_completion, self._buffered_reports, on_end, self._note_undecided
         )
+        block.on_entry = self._expect_entry("completing")
+        return block
+
+    def _expect_entry(self, call: str) -> Callable[[], None]:
+        """Make the job die unless the returned function is called. Without `with`, the call would do nothing."""
+        before = self._completion
+        expecting = self._completion = (before or Completion())._replace(unentered=call)
+
+        def on_entry() -> None:
+            if self._completion is expecting:
+                self._completion = before
+
+        return on_entry
 
     def _encode_result(self, value: object, result: bytes | None) -> bytes | None:
         if result is not None:
@@ -389,8 +407,7 @@ class Job(JobBase):
         if self._ending in (Ending.WRITTEN, Ending.DEFERRED):
             raise JobError(f"{call} is not available after completing(using=...); call it before that block")
 
-    @contextmanager
-    def releasing(self, *, delay_secs: float | timedelta = 0) -> Generator[Transaction]:
+    def releasing(self, *, delay_secs: float | timedelta = 0) -> AbstractContextManager[Transaction]:
         """Open a `Transaction` that releases this job atomically with the other operations in the block.
 
         The release is the last operation, and uses no attempt. This should be the handler's last action: the job may
@@ -399,6 +416,11 @@ class Job(JobBase):
         call it. Raises JobError in a task with `process=True`. The job's slot under a limit is free from the commit,
         even before the handler returns.
         """
+        return self._releasing(delay_secs, self._expect_entry("releasing"))
+
+    @contextmanager
+    def _releasing(self, delay_secs: float | timedelta, on_entry: Callable[[], None]) -> Generator[Transaction]:
+        on_entry()
         self._require_no_external_commit("releasing()")
         ended = threading.Event()
         try:
@@ -535,13 +557,6 @@ class Job(JobBase):
         valid_cost = reported_cost(cost)
         if not self._has_written_outcome:
             self._report_cost(valid_cost)
-
-    def _require_stored(self) -> None:
-        """Raise JobNotFound if the job has been purged, or erased with its scope."""
-        if self.queue.check_leases([self.record]) == ["missing"]:
-            error = JobNotFound(self.job_id)
-            error.add_note("this job was erased or purged while it ran, so it cannot enqueue into its scope")
-            raise error
 
     def _report_cost(self, cost: int) -> None:
         try:

@@ -98,3 +98,19 @@ def test_workflow_cannot_be_completed_early(app, place):
         [record] = queue.run_due()
         assert (record.dead_reason, queue.data("reserved").get(b"7")) == ("not_retryable", None)
     assert "completing() is not available in a workflow" in record.last_error
+
+
+@pytest.mark.parametrize("call", ["completing", "releasing"])
+def test_call_without_with_makes_the_job_dead(app, call):
+    @app.task
+    def forgetful() -> None:
+        getattr(current_job(), call)()
+
+    @app.task
+    async def forgetful_async() -> None:
+        getattr(current_job(), call)()
+
+    with app.testing():
+        for task in forgetful, forgetful_async:
+            with pytest.raises(JobFailed, match=rf"with job\.{call}"):
+                task.enqueue().result(0)

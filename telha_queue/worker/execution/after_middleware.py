@@ -13,7 +13,7 @@ from telha_queue._internal.warn_once import WarnOnce
 from telha_queue.errors import JobError
 from telha_queue.tasks.completing import Undecided
 from telha_queue.tasks.job import Job
-from telha_queue.tasks.outcome import Done, Outcome, failure_of
+from telha_queue.tasks.outcome import Done, Failed, Outcome, failure_of
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -21,6 +21,7 @@ _NOT_ATOMIC = (
     "job %s (%s): the transaction was committed inside the block of completing(using=...), so the completion is not "
     "atomic with its rows, and a crash could repeat them; commit after the block"
 )
+_UNENTERED = "the handler called {0}() without entering it, so that did nothing; write `with job.{0}(...):`"
 
 
 def has_unfinished_block(job: Job) -> bool:
@@ -44,6 +45,8 @@ def _finish_block(job: Job, outcome: Outcome, warnings: WarnOnce) -> Outcome:
     except JobError as error:
         if isinstance(outcome, Done):  # otherwise the handler's own error matters more
             outcome = failure_of(error)
+    if completion.unentered and isinstance(outcome, Done) and not job._has_written_outcome:
+        outcome = Failed(_UNENTERED.format(completion.unentered), retryable=False)
     job._completion = completion._replace(undecided=None, output=None)  # the writer refers to the job
     job._flush_progress()
     if completion.undecided is not None and _has_committed(job, completion.undecided):
