@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any, NamedTuple, Self
 from uuid import UUID
 
 from telha_queue._internal._facade import new_job, new_jobs, scope_key, token
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
-from telha_queue.data import family_prefix, row_key
+from telha_queue.data import STEPS_PREFIX, family_prefix, row_key
 from telha_queue.engines.interface import DataWrite, JobRecords, JobUpdate, NewJob, TransactionResult
 from telha_queue.errors import InvalidArgument, PayloadTooLarge, short_repr
 from telha_queue.facade import arguments as check
@@ -18,6 +18,9 @@ from telha_queue.model.fences import fence
 from telha_queue.model.postponed_rows import PAYLOADS_FAMILY
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.scope import Scope
+
+StepRows = Sequence[tuple[bytes, bytes | None]]
+"""Keys and values in `STEPS_FAMILY`. None deletes."""
 
 _DEAD_REASONS = ("attempts", "cancelled", "dependency", "expired", "not_retryable", "poison", "timeout")
 _POSTPONED_PAYLOADS_PREFIX = family_prefix(PAYLOADS_FAMILY)
@@ -77,6 +80,15 @@ def recorded_unique(command: Command) -> Unique | None:
     return Unique(command.worker_id, names.get(command.lease_generation, "")) if command.worker_id else None
 
 
+def progress_update(lease: JobRecord | Lease, fraction: float, text: str | None, ttl_us: int = 0) -> JobUpdate:
+    """Return the update that reports a job's progress."""
+    held, (millionths, detail) = token(lease), check.progress(fraction, text)
+    command = Command(
+        Operation.PROGRESS, held.worker_id, held.lease_generation, progress=millionths, detail=detail, ttl_us=ttl_us
+    )
+    return JobUpdate(held.scope, held.job_id, command)
+
+
 class WriteSet(NamedTuple):
     """The buffered operations of a transaction."""
 
@@ -85,6 +97,12 @@ class WriteSet(NamedTuple):
     puts: list[DataWrite]
     specs: list[JobSpec]
     """Those given to `enqueue_many`, which may be able to resolve the conflict of an idempotency key."""
+
+
+def steps_write(lease: JobRecord, rows: StepRows, resets_attempts: bool = False) -> WriteSet:
+    """Return the transaction that writes rows of `STEPS_FAMILY` under a lease. The caller must observe the limits."""
+    puts = [DataWrite(STEPS_PREFIX + key, value) for key, value in rows]
+    return WriteSet([fence_update(lease, resets_attempts)], {}, puts, [])
 
 
 class Transaction:
@@ -138,9 +156,11 @@ class Transaction:
                 self._hooks.pop(0)(self)
         finally:
             self._is_open, self._is_finished = False, True
-        if exc_type is not None:
-            return
-        changed, stored = self._commit(self._work)
+        if exc_type is None:
+            self._on_committed(self._commit(self._work))
+
+    def _on_committed(self, result: TransactionResult) -> None:
+        changed, stored = result
         if not stored:
             self._jobs = changed
             return
@@ -277,6 +297,17 @@ class Transaction:
     def _fence(self, lease: JobRecord | Lease, resets_attempts: bool = False) -> None:
         """Like `extend`, but usually without rewriting the job. See `fence_update`."""
         self._add_change(fence_update(lease, resets_attempts))
+
+    def _progress(
+        self,
+        lease: JobRecord | Lease,
+        fraction: float,
+        text: str | None = None,
+        *,
+        lease_ttl_secs: float | None = None,
+    ) -> None:
+        """See `Queue.progress`. A server receives the reports of a worker's jobs in this form."""
+        self._add_change(progress_update(lease, fraction, text, check.heartbeat_us(lease_ttl_secs)))
 
     def _add_fenced(
         self, lease: JobRecord | Lease, operation: Operation, result: bytes | None = None, **fields: Any

@@ -17,6 +17,7 @@ from telha_queue.config import QueueConfig
 from telha_queue.engines.memory import MemoryEngine
 from telha_queue.errors import NotEnded
 from telha_queue.facade import arguments as check
+from telha_queue.facade.shared_calls import shared_calls
 from telha_queue.job import FINISHED_STATES, JobRecord
 from telha_queue.output import Item, OutputReader, Reset
 from telha_queue.queue import Queue
@@ -60,6 +61,7 @@ class InlineQueue(Queue):
         self._nested_runs: list[threading.Lock] = []
         """One lock per wait in a handler, held until it ends. It goes on running jobs if the handler abandons it."""
         self._replay_check = ReplayCheck() if replay else None
+        shared_calls(self)  # so that handlers write as they do on an app's own queue
 
     def run_due(self) -> list[JobRecord]:
         """Run the due jobs, including those that they enqueue, and return their records in order."""

@@ -63,7 +63,7 @@ from telha_queue.reports import (
 from telha_queue.scope import Scope, scope_as_stored
 from telha_queue.transaction import recorded_unique
 from telha_queue.wire import messages
-from telha_queue.wire.features import ERASE_FEATURE, OUTCOMES_FEATURE
+from telha_queue.wire.features import ERASE_FEATURE, OUTCOMES_FEATURE, PROGRESS_FEATURE
 from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, records_of
 from telha_queue.wire.limits import limit_message, limit_of, number_fields, override_of, usages_of
 from telha_queue.wire.settings import configure_request, settings_of
@@ -262,8 +262,7 @@ class ServerEngine(Engine):
     def transact(
         self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
     ) -> TransactionResult:
-        if any(change.command.operation is Operation.RECORD_OUTCOME for change in changes):
-            self._require_feature(OUTCOMES_FEATURE, "Transaction.record_outcome")
+        self._require_operations(changes)
         request = messages.TransactRequest(changes=map(_change, changes))
         scopes = []
         for scope, jobs in groups:
@@ -276,6 +275,14 @@ class ServerEngine(Engine):
         self._mark_names_sent(scopes)
         stored = iter(self._records(reply.stored))
         return self._records(reply.changed), [[next(stored) for _ in jobs] for _, jobs in groups]
+
+    def _require_operations(self, changes: Sequence[JobUpdate]) -> None:
+        """Raise UnsupportedByEngine if the server does not accept these changes in a transaction."""
+        operations = {change.command.operation for change in changes}
+        if Operation.RECORD_OUTCOME in operations:
+            self._require_feature(OUTCOMES_FEATURE, "Transaction.record_outcome")
+        if Operation.PROGRESS in operations:
+            self._require_feature(PROGRESS_FEATURE, "progress in a transaction")
 
     def _require_feature(self, feature: str, what: str) -> None:
         """Raise UnsupportedByEngine if the server is of the previous release, and so lacks `what`."""

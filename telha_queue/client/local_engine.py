@@ -110,6 +110,7 @@ class LocalEngine(ServerEngine):
         is_fenced = changes and all(change.command.worker_id for change in changes)
         has_names = any(scope in self._unsent_names for scope, _ in groups)
         if is_fenced and not has_names:
+            self._require_operations(changes)
             result: TransactionResult = self._call(*transact_call(changes, groups, puts, 0))
             if result is not NOT_SENT:
                 return result

@@ -14,13 +14,15 @@ BATCH_ITEMS = MAX_BATCH_JOBS - 2
 _BATCH_BYTES = MAX_BATCH_BYTES // 2
 
 
-def batches(items: Iterable[T], size_bytes: Callable[[T], int] = lambda item: 0) -> Iterator[list[T]]:
+def batches(
+    items: Iterable[T], size_bytes: Callable[[T], int] = lambda item: 0, max_bytes: int = _BATCH_BYTES
+) -> Iterator[list[T]]:
     """Split items into lists that each fit in a transaction."""
     batch: list[T] = []
     total_bytes = 0
     for item in items:
         item_bytes = size_bytes(item)
-        if len(batch) == BATCH_ITEMS or (batch and total_bytes + item_bytes > _BATCH_BYTES):
+        if len(batch) == BATCH_ITEMS or (batch and total_bytes + item_bytes > max_bytes):
             yield batch
             batch, total_bytes = [], 0
         batch.append(item)

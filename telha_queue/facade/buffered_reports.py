@@ -4,31 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from telha_queue._internal._facade import token
-from telha_queue.data import STEPS_FAMILY, row_key
-from telha_queue.engines.interface import DataWrite, TransactionResult
-from telha_queue.engines.rules.updates import fenced
+from telha_queue.engines.interface import TransactionResult
 from telha_queue.errors import LeaseConflict
-from telha_queue.facade import arguments as check
 from telha_queue.job import JobRecord
-from telha_queue.model.transitions import Command, Operation
 from telha_queue.queue import Queue
-from telha_queue.transaction import WriteSet
+from telha_queue.transaction import WriteSet, progress_update, steps_write
 
 
 def reports_of(
     lease: JobRecord, progress: tuple[float, str | None] | None, output: Sequence[tuple[bytes, bytes]]
 ) -> WriteSet | None:
     """Return the write that stores a job's buffered progress and output under its lease, or None if there is none."""
+    work = steps_write(lease, output)
     if progress is not None:
-        millionths, text = check.progress(*progress)
-        command = Command(Operation.PROGRESS, progress=millionths, detail=text)
-    elif output:
-        command = Command(Operation.EXTEND)
-    else:
-        return None
-    puts = [DataWrite(row_key(STEPS_FAMILY, key), value) for key, value in output]
-    return WriteSet([fenced(token(lease), command)], {}, puts, [])
+        return work._replace(changes=[progress_update(lease, *progress)])
+    return work if output else None
 
 
 def commit_with_reports(queue: Queue, work: WriteSet, reports: WriteSet | None) -> TransactionResult:

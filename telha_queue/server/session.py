@@ -643,6 +643,7 @@ class SessionTransaction:
     extend = _buffered("extend")
     fence = _buffered("extend", Transaction._fence)
     checkpoint = _buffered("checkpoint")
+    progress = _buffered("progress", Transaction._progress)
     retry = _buffered("retry")
     cancel = _buffered("cancel")
 

@@ -82,12 +82,14 @@ class Completing(ContextDecorator):
         queue: Queue,
         add_completion: Callable[[Transaction], None],
         flush: Callable[[], None],
+        needs_flush: Callable[[], bool],
         on_written: Callable[[JobRecord], None],
     ) -> None:
         """Use `Job.completing` instead of calling this directly."""
         self._queue = queue
         self._add_completion = add_completion
         self._flush = flush
+        self._needs_flush = needs_flush
         self._on_written = on_written
 
     def __enter__(self) -> Transaction:
@@ -128,7 +130,10 @@ class Completing(ContextDecorator):
         self._on_written(self._tx.jobs[0])
 
     async def _write_async(self) -> None:
-        await asyncio.to_thread(self._write)
+        """Share a commit with the loop's other writes if possible, which saves the block a thread."""
+        combiner = self._queue._combiner()
+        if combiner is None or self._needs_flush() or not await combiner.try_commit(self._tx, self._on_written):
+            await asyncio.to_thread(self._write)
 
 
 class CompletingInTransaction(Completing):

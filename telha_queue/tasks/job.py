@@ -33,6 +33,7 @@ from telha_queue.errors import (
     TooBusy,
 )
 from telha_queue.facade.arguments import progress
+from telha_queue.facade.background import Request
 from telha_queue.facade.buffered_reports import reports_of
 from telha_queue.facade.limit_arguments import reported_cost
 from telha_queue.job import JobRecord
@@ -40,7 +41,7 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.tasks.completing import Completing, CompletingInTransaction, Completion, InvalidCompletion, Undecided
 from telha_queue.tasks.deaths import Death
-from telha_queue.transaction import Transaction, WriteSet
+from telha_queue.transaction import StepRows, Transaction, WriteSet
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -181,6 +182,10 @@ class JobOutput(Protocol):
 
 class _QueueOutput(JobOutput, Protocol):
     """The writer in a process that has the queue, and can therefore use `Job.completing`."""
+
+    @property
+    def has_unwritten(self) -> bool:
+        """Whether any item is not yet stored. Does not block."""
 
     def unwritten(self) -> list[tuple[bytes, bytes]]:
         """Return the rows that would store the buffered items. Does not block."""
@@ -331,12 +336,11 @@ class Job(JobBase):
         add_completion = methodcaller("complete", self.record, result=result, late=self._task.limits.late)
         if using is None or getattr(queue, "_ignores_using", False):
             self._require_no_external_commit("completing() without using")
-            block = Completing(queue, add_completion, self._flush, partial(on_end, Ending.COMPLETED))
+            block = Completing(queue, add_completion, self._flush, self._needs_flush, partial(on_end, Ending.COMPLETED))
             block.on_entry = self._expect_entry("completing")
             return block
         if self._ending is Ending.DEFERRED:
             raise JobError("completing() cannot be repeated, because its first block has committed the job's rows")
-        self._stop_waiting_for_progress()
         self._completion = self._completion or Completion()
         block = CompletingInTransaction(
             using, queue, self.record, add_completion, self._buffered_reports, on_end, self._note_undecided
@@ -480,18 +484,19 @@ class Job(JobBase):
         with self.queue._shared_transaction() as tx:
             tx._fence(self.record, resets_attempts)
             yield tx
-        if resets_attempts:
-            self.record = tx.jobs[0]
+        self._on_rows_written(tx.jobs[0], resets_attempts)
+
+    def _on_rows_written(self, written: JobRecord, has_reset_attempts: bool) -> None:
+        if has_reset_attempts:  # otherwise the record may be abridged
+            self.record = written
         self._report_progress(None)
 
-    def _write_rows(self, rows: Sequence[tuple[bytes, bytes | None]], *, resets_attempts: bool = False) -> None:
+    def _write_rows(self, rows: StepRows, *, resets_attempts: bool = False) -> None:
         """Like `_fenced`, for only rows of `STEPS_FAMILY`, where None deletes. Every step does this."""
         resets_attempts = resets_attempts and self.record.attempts > 0
         combiner = self.queue._combiner()
         if combiner is not None and (written := combiner.write_steps(self.record, rows, resets_attempts)) is not None:
-            if resets_attempts:
-                self.record = written
-            self._report_progress(None)
+            self._on_rows_written(written, resets_attempts)
             return
         with self._fenced(resets_attempts=resets_attempts) as tx:
             for key, value in rows:
@@ -499,6 +504,14 @@ class Job(JobBase):
                     tx.delete(STEPS_FAMILY, key)
                 else:
                     tx.put(STEPS_FAMILY, key, value)
+
+    def _submit_rows(self, rows: StepRows, *, resets_attempts: bool) -> Request | None:
+        """Like `_write_rows`, from an event loop. See `Combiner.submit_steps`."""
+        resets_attempts = resets_attempts and self.record.attempts > 0
+        on_written = partial(self._on_rows_written, has_reset_attempts=resets_attempts)
+        combiner = self.queue._combiner()
+        request: Request | None = combiner and combiner.submit_steps(self.record, rows, resets_attempts, on_written)
+        return request
 
     def _retrying(self, write: Callable[[], None]) -> None:
         """Repeat an idempotent write while the lease lasts. An outage must not fail work that has been done."""
@@ -520,6 +533,11 @@ class Job(JobBase):
     def _mark_lost(self) -> None:
         self.lost.set("lost")
 
+    def _needs_flush(self) -> bool:
+        """Whether `_flush` has anything to write. Does not block."""
+        output = cast("_QueueOutput | None", self._unclosed_output)
+        return self._buffered_progress() is not None or (output is not None and output.has_unwritten)
+
     def _flush(self) -> None:
         """Write what cannot be written once the lease has ended."""
         if (output := self._unclosed_output) is not None:
@@ -534,8 +552,8 @@ class Job(JobBase):
     def progress(self, fraction: float | None = None, text: str | None = None) -> None:
         """Reset the task's `progress_secs` timer and optionally record the completed fraction, from 0 to 1.
 
-        The fraction is written at most once per second. In between, the latest value is buffered; it is written by the
-        first call after that second or when the handler finishes, so a completed job shows the last reported value.
+        The call does not wait. The first report is stored within about 100 ms, and then the latest one at most once per
+        second and before the job ends, so a completed job shows the last reported value.
         Raises only InvalidArgument: a lost lease or a storage error does not raise here.
         """
         if fraction is not None:
@@ -576,9 +594,6 @@ class Job(JobBase):
 
     def _buffered_progress(self) -> tuple[float, str | None] | None:
         return None
-
-    def _stop_waiting_for_progress(self) -> None:
-        """Keep `progress` from waiting for a connection, because the handler may hold the last that a pooler has."""
 
     def __repr__(self) -> str:
         return f"<Job {self.job_id} ({self.kind}), attempt {self.record.attempts + 1}>"

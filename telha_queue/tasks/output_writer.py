@@ -6,20 +6,21 @@ import os
 import struct
 import threading
 import time
-from collections.abc import Iterator, Sequence
-from contextlib import suppress
+from collections.abc import Generator, Iterator, Sequence
 from contextvars import ContextVar
+from functools import partial
 from itertools import takewhile
 from typing import TYPE_CHECKING
 
-from telha_queue._internal.locks import new_event, renew_in_forks
+from telha_queue._internal.locks import renew_in_forks
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import InvalidArgument, JobError, JobNotFound, LeaseConflict
 from telha_queue.facade.arguments import too_large
 from telha_queue.facade.batching import batches
 from telha_queue.facade.hints import hints_of
 from telha_queue.output import MAX_POSITION, PAGE_ROWS, RESET, OutputKeys
-from telha_queue.transaction import Transaction, checkpoint_hooks
+from telha_queue.tasks.reporter import Writing, reporter_of
+from telha_queue.transaction import StepRows, Transaction, WriteSet, checkpoint_hooks, steps_write
 
 if TYPE_CHECKING:
     from telha_queue.tasks.job import Job, JobOutput
@@ -28,8 +29,8 @@ FLUSH_SECS = 0.05
 MAX_OUTPUT_BYTES = 16 * 2**20
 """Above this, the oldest rows are deleted until a sixteenth is free."""
 _ROW_BYTES = 16 * 1024
-_IDLE_FLUSHES = 100
-"""The thread ends after this many intervals without output."""
+_RETRY_SECS = 0.2
+"""The pause after the reporter has failed to write."""
 _SILENCE_SECS = 0.25
 """After this long without a write, a reader gets the next one at once. It finds the others soon enough by polling."""
 _READER_CHECK_SECS = 1.0
@@ -70,7 +71,9 @@ class OutputWriter:
         """Whether the final position was that of a checkpoint when the attempt began."""
         self.is_closing = False
         """Whether the handler has returned, and waits for its last items to be stored."""
+        self.queue = job.queue
         self._job = job
+        self._reporter = reporter_of(job.queue)
         self._keys = OutputKeys(job.scope, job.job_id)
         self._data = job.queue.data(STEPS_FAMILY)
         self._max_item_bytes = job.queue._max_payload_bytes
@@ -80,13 +83,14 @@ class OutputWriter:
         self._items: list[bytes] = []
         self._unwritten: dict[bytes, bytes] = {}
         self._position = self._items_bytes = self._unwritten_bytes = self._stored_bytes = 0
-        self._has_thread = False
+        self._due_at: float | None = None
+        """The monotonic time by which the reporter should write, if the writer is scheduled."""
+        self._is_early = False
+        """Whether it is scheduled before that time, in case a reader waits for the end of a silence."""
         self._silent_at = 0.0
         """The monotonic time from which the job is silent, unless it stores more."""
         self._has_reader, self._check_reader_at = False, 0.0
-        self._next_item: threading.Event | None = None
-        """Ends the thread's pause, while a reader waits for the end of a silence."""
-        self._stopped = threading.Event()
+        self._is_stopped = False
         self._lease = job.job_id, job.record.lease_generation
         checkpoint_hooks[self._lease] = self._on_checkpoint
 
@@ -120,23 +124,31 @@ class OutputWriter:
 
     def append(self, items: Sequence[bytes]) -> None:
         """Like `extend`, without asking the job's workflow."""
-        if not items or self._stopped.is_set() or self._job._has_written_outcome:
+        if not items or self._is_stopped or self._job._has_written_outcome:
             return
         with self._buffer_lock:
             if self._job._workflow is not None and (step := _step.get()) is not None and step.silenced is self:
                 return
-            if not self._has_thread:
-                threading.Thread(target=self._flush_periodically, name="telha-output", daemon=True).start()
-                self._has_thread = True
             for item in items:
                 if self._items_bytes + len(item) > self._max_row_bytes:
                     self._end_row()
                 self._items.append(item)
                 self._items_bytes += len(item) + 1
                 self._position += 1
-            if self._next_item is not None:
-                self._next_item.set()
-                self._next_item = None
+            if self._due_at is None:
+                self._schedule(FLUSH_SECS, is_early=self._is_silent())
+
+    def _schedule(self, delay_secs: float, *, is_early: bool = False) -> None:
+        """Requires the buffer's lock."""
+        now = time.monotonic()
+        self._due_at, self._is_early = now + delay_secs, is_early
+        self._reporter.schedule(self, now if is_early else self._due_at)
+
+    @property
+    def has_unwritten(self) -> bool:
+        """Whether any item is not yet stored. Does not block."""
+        with self._buffer_lock:
+            return bool(self._items or self._unwritten)
 
     def mark(self) -> int:
         """Return the current position, for `retract` or `finalize`. Does not block."""
@@ -176,19 +188,61 @@ class OutputWriter:
     def flush(self) -> None:
         """Store everything that has been emitted."""
         with self._write_lock:
-            rows, position = self._unwritten_rows()
-            ends_silence = bool(rows) and self._is_silent()
-            if rows:  # before the write, so that the thread does not repeat a failed one without a pause
-                self._silent_at = time.monotonic() + _SILENCE_SECS
-            for batch in batches(rows, _size_bytes):
-                self._commit(puts=batch)
-                with self._buffer_lock:
-                    for row in batch:
-                        self._forget(row)
-            if ends_silence and self._is_read():
-                hints_of(self._job.queue).send(self._job.job_id)
-            if self._stored_bytes > MAX_OUTPUT_BYTES:
-                self._delete(self._oldest_rows(position))
+            for puts, deletes in self._flushing():
+                self._commit(puts, deletes)
+
+    def writing(self) -> Writing:
+        """See `Buffer`. After an error, the rows stay, so the handler's next flush raises it."""
+        if self._is_stopped or self._job._has_written_outcome:
+            return
+        if self._is_early and self._due_at is not None and not self._is_read():
+            self._is_early = False
+            self._reporter.schedule(self, self._due_at)
+            return
+        with self._buffer_lock:
+            self._due_at = None
+        error = None
+        if self._write_lock.acquire(blocking=False):
+            try:
+                error = yield from self._flush_shared()
+            finally:
+                self._write_lock.release()
+        if isinstance(error, (LeaseConflict, JobNotFound)):
+            self._on_conflict()
+        with self._buffer_lock:
+            is_left = bool(self._items or self._unwritten) and not (self._is_stopped or self.queue._is_closed)
+            if is_left and (error is not None or self._due_at is None):
+                self._schedule(FLUSH_SECS + (0 if error is None else _RETRY_SECS))
+
+    def _flush_shared(self) -> Generator[WriteSet, BaseException | None, BaseException | None]:
+        """Like `flush`, but yield each transaction, and return the first error."""
+        try:
+            for puts, deletes in self._flushing():
+                rows, stored_bytes = self._with_head(puts, deletes)
+                if (error := (yield steps_write(self._job.record, rows))) is not None:
+                    return error
+                self._stored_bytes = stored_bytes
+                self._job._report_progress(None)
+        except JobError as read_error:
+            return read_error
+        return None
+
+    def _flushing(self) -> Iterator[tuple[Sequence[_Row], Sequence[_Row]]]:
+        """Yield the rows to put and to delete in each write of a flush. Requires the write lock."""
+        rows, position = self._unwritten_rows()
+        ends_silence = bool(rows) and self._is_silent()
+        if rows:  # before the write, so that a failed one is not repeated early
+            self._silent_at = time.monotonic() + _SILENCE_SECS
+        for batch in batches(rows, _size_bytes):
+            yield batch, ()
+            with self._buffer_lock:
+                for row in batch:
+                    self._forget(row)
+        if ends_silence and self._is_read():
+            hints_of(self.queue).send(self._job.job_id)
+        if self._stored_bytes > MAX_OUTPUT_BYTES:
+            for batch in batches(self._oldest_rows(position), _size_bytes):
+                yield (), batch
 
     def unwritten(self) -> list[_Row]:
         """Return the rows of a flush, for a transaction that ends the job. They stay, since it may roll back."""
@@ -235,7 +289,8 @@ class OutputWriter:
                 self._unwritten[self._keys.row(reset)] = RESET + to.to_bytes(8)
             self.flush()  # first, so that readers are right even if the deletion is interrupted
             # Newest first, because a reader would take a gap before the remaining rows for discarded output.
-            self._delete(reversed([*self._rows_between(to, reset)]))
+            for batch in batches(reversed([*self._rows_between(to, reset)]), _size_bytes):
+                self._commit(deletes=batch)
             return to
 
     def rewind(self, to: int) -> None:
@@ -264,29 +319,9 @@ class OutputWriter:
 
     def stop(self) -> None:
         """Drop further items. Does not block."""
-        self._stopped.set()
+        self._is_stopped = True
+        self._reporter.cancel(self)
         checkpoint_hooks.pop(self._lease, None)
-
-    def _flush_periodically(self) -> None:
-        idle_flushes = 0
-        while not self._pause() and not self._job._has_written_outcome:
-            with self._buffer_lock:
-                idle_flushes = 0 if self._items or self._unwritten else idle_flushes + 1
-                if idle_flushes == _IDLE_FLUSHES:
-                    self._has_thread = False
-                    return
-            with suppress(JobError):  # the rows stay, so the handler's next flush raises it
-                self.flush()
-
-    def _pause(self) -> bool:
-        """Wait until the next flush is due, and return whether the writer has stopped."""
-        if not (self._is_silent() and self._is_read()):
-            return self._stopped.wait(FLUSH_SECS)
-        with self._buffer_lock:
-            next_item = self._next_item = None if self._items or self._unwritten else new_event()
-        if next_item is not None:
-            next_item.wait(FLUSH_SECS)
-        return self._stopped.is_set()
 
     def _is_silent(self) -> bool:
         return time.monotonic() >= self._silent_at
@@ -294,7 +329,7 @@ class OutputWriter:
     def _is_read(self) -> bool:
         """Return whether the job has a reader. May block."""
         if time.monotonic() >= self._check_reader_at:
-            self._has_reader = hints_of(self._job.queue).has_reader(self._job.job_id)
+            self._has_reader = hints_of(self.queue).has_reader(self._job.job_id)
             self._check_reader_at = time.monotonic() + _READER_CHECK_SECS
         return self._has_reader
 
@@ -314,28 +349,24 @@ class OutputWriter:
                 if (excess_bytes := excess_bytes - size_bytes) <= 0:
                     return
 
-    def _delete(self, rows: Iterator[_Row]) -> None:
-        for batch in batches(rows, _size_bytes):
-            self._commit(deletes=batch)
+    def _with_head(self, puts: Sequence[_Row], deletes: Sequence[_Row]) -> tuple[StepRows, int]:
+        """Return the rows of a write, and the size of the stored output after it."""
+        stored_bytes = max(self._stored_bytes + sum(map(_size_bytes, puts)) - sum(map(_size_bytes, deletes)), 0)
+        head = self._keys.head, _HEAD.pack(self._position, stored_bytes)
+        return [*puts, head, *[(key, None) for key, _ in deletes]], stored_bytes
 
     def _commit(self, puts: Sequence[_Row] = (), deletes: Sequence[_Row] = ()) -> None:
-        """Write rows with the head."""
-        stored_bytes = max(self._stored_bytes + sum(map(_size_bytes, puts)) - sum(map(_size_bytes, deletes)), 0)
-
-        def write() -> None:
-            with self._job._fenced() as tx:
-                for key, value in (*puts, (self._keys.head, _HEAD.pack(self._position, stored_bytes))):
-                    tx.put(STEPS_FAMILY, key, value)
-                for key, _ in deletes:
-                    tx.delete(STEPS_FAMILY, key)
-
+        rows, stored_bytes = self._with_head(puts, deletes)
         try:
-            self._job._retrying(write)
+            self._job._retrying(partial(self._job._write_rows, rows))
         except (LeaseConflict, JobNotFound):
-            self.stop()
-            self._job._on_conflict()
+            self._on_conflict()
             raise
         self._stored_bytes = stored_bytes
+
+    def _on_conflict(self) -> None:
+        self.stop()
+        self._job._on_conflict()
 
 
 def _size_bytes(row: _Row) -> int:

@@ -115,19 +115,9 @@ def test_steps_share_one_write(handlers, kind):
     assert handlers.writes == [HANDLERS]
 
 
-@pytest.mark.parametrize("handlers", ["postgresql"], indirect=True)
-def test_progress_shares_a_write_is_buffered_and_never_raises(handlers):
-    def report(job):
-        job.progress(0.25)
-        job._throttle._next_write_at += 3600
-        job.progress(0.5)
-        return stored(job).progress
-
-    lost, held, *_ = handlers.jobs
-    lost.queue.cancel(lost.scope, lost.job_id)
-    assert [call.result(TIMEOUT_SECS) for call in handlers.together(report)] == [None, 0.25, 0.25, 0.25]
-    complete(held)
-    assert (handlers.writes[0], stored(held).progress) == (HANDLERS, 0.5)
+def test_direct_reports_of_progress_share_a_write(handlers):
+    calls = handlers.together(lambda job: job.queue.progress(job.record, 0.25))
+    assert ([call.result(TIMEOUT_SECS).progress for call in calls], handlers.writes) == ([0.25] * HANDLERS, [HANDLERS])
 
 
 @pytest.mark.quick

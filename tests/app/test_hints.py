@@ -7,6 +7,7 @@ import signal
 import subprocess
 import sys
 import threading
+import time
 import weakref
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
@@ -16,13 +17,14 @@ import pytest
 
 from telha_queue import App, Flow, Item, JobSpec, current_job
 from telha_queue.errors import StorageError, StoreClosed
+from telha_queue.facade import shared_commits
 from telha_queue.facade.hint_board import HintBoard
 from telha_queue.facade.hints import Hints, hints_of
 from telha_queue.output import OutputReader, last_position
 from telha_queue.shared import hints as owner_hints
 from telha_queue.shared.service import Service
 from telha_queue.tasks import output_writer
-from telha_queue.tasks.output_writer import OutputWriter
+from telha_queue.tasks.reporter import reporter_of
 from telha_queue.worker import Worker
 from telha_queue.worker.lingering import Lingering
 from tests.conftest import FAST_CONFIG
@@ -163,8 +165,8 @@ def test_item_ends_the_pause_of_a_silent_writer(new_app, sent, monkeypatch):
             wait_for_reader(app.queue, job.job_id)
             for number in 1, 2:
                 job.emit(number)
-                wait_until(lambda: job._output._next_item)
-                assert len(sent) == last_position(app.queue, job.record) == number
+                wait_until(lambda: len(sent) == number)  # noqa: B023
+                assert last_position(app.queue, job.record) == number
 
     with app.worker():
         answer.options(max_attempts=1).enqueue().result(TIMEOUT_SECS)
@@ -179,15 +181,15 @@ def test_failed_early_write_is_not_repeated_without_a_pause(new_app, monkeypatch
     stop_timers(monkeypatch.setattr)
     monkeypatch.setattr(output_writer, "_SILENCE_SECS", NEVER_SECS)
     monkeypatch.setattr(Hints, "has_reader", lambda *_: True)
-    app, writes, pauses, pause = new_app(), [], [], OutputWriter._pause
-    monkeypatch.setattr(OutputWriter, "_pause", lambda self: pauses.append(None) or pause(self))
+    app, writes = new_app(), []
 
     @app.task(output=str)
     def answer():
         with monkeypatch.context() as patch:
-            patch.setattr(OutputWriter, "_commit", fail)
-            current_job().emit("first")
-            wait_until(lambda: len(pauses) > 1)
+            patch.setattr(shared_commits, "_commit", fail)
+            (job := current_job()).emit("first")
+            due_at = reporter_of(app.queue)._timetable.due_at
+            wait_until(lambda: writes and due_at.get(job._output, 0) > time.monotonic())
 
     with app.worker():
         (handle := answer.enqueue()).result(TIMEOUT_SECS)

@@ -132,7 +132,9 @@ LEASE_CALLS: dict[str, Callable[[Session, Any], Any]] = {
     "transaction.fail": lambda s, lease: transact(s, "fail", lease, "x"),
     "transaction.release": lambda s, lease: transact(s, "release", lease),
     "transaction.extend": lambda s, lease: transact(s, "extend", lease),
+    "transaction.fence": lambda s, lease: transact(s, "fence", lease),
     "transaction.checkpoint": lambda s, lease: transact(s, "checkpoint", lease, b""),
+    "transaction.progress": lambda s, lease: transact(s, "progress", lease, 0.5),
 }
 ENQUEUE_CALLS: dict[str, Callable[[Session, JobSpec], Any]] = {
     "enqueue": lambda s, spec: s.enqueue(ACME, **spec._asdict()),

@@ -15,6 +15,7 @@ from contextlib import ExitStack, closing, contextmanager
 from logging.handlers import QueueHandler
 from multiprocessing import resource_tracker
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 
@@ -25,7 +26,7 @@ from telha_queue.tasks.codecs.typed import TypedCodec
 from telha_queue.tasks.task import task
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Worker
-from telha_queue.worker.execution.running_job import ProgressThrottle
+from telha_queue.worker.execution.progress import ProgressBuffer
 from telha_queue.worker.processes.child_process import _Channel, _ChildJob
 from tests.polling import TIMEOUT_SECS
 
@@ -144,9 +145,9 @@ def test_library_avoids_the_cached_property_that_has_a_lock():
 
 def test_fork_reports_progress_while_another_thread_does():
     pause = Pause()
-    throttle = ProgressThrottle(SimpleNamespace(progress=pause), None)
-    with pause.during(lambda: throttle.report(0.1, None)):
-        assert succeeds_in_fork(lambda: throttle.report(0.2, None))
+    buffer = ProgressBuffer(Mock(progress=pause), None)
+    with pause.during(lambda: buffer.report((0.1, None))):
+        assert succeeds_in_fork(lambda: buffer.report((0.2, None)))
 
 
 def test_fork_waits_for_a_lost_lease():

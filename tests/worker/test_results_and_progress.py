@@ -12,7 +12,8 @@ from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError, InvalidArgument, LeaseConflict, StorageError
 from telha_queue.worker import JSON, MSGPACK, Retry, task
 from telha_queue.worker.execution.inline import run_due
-from telha_queue.worker.execution.running_job import ProgressThrottle
+from telha_queue.worker.execution.progress import ProgressBuffer
+from tests.polling import wait_until
 
 ACME = Scope.named("acme")
 TIMEOUT_SECS = 20
@@ -120,11 +121,13 @@ def test_process_task_stores_result_progress_and_checkpoint(queue, start_worker)
 @pytest.mark.quick
 @THREAD_AND_ASYNC
 def test_progress_burst_writes_first_and_last_update(queue, start_worker, is_async, monkeypatch):
-    monkeypatch.setattr("telha_queue.worker.execution.running_job.WRITE_INTERVAL_SECS", 3600)
+    monkeypatch.setattr("telha_queue.worker.execution.progress.WRITE_INTERVAL_SECS", 3600)
     snapshots = []
 
     def run(job):
-        for step in range(100):
+        job.progress(0, "step 0")
+        wait_until(lambda: queue.find(job.job_id).progress_text)
+        for step in range(1, 100):
             job.progress(step / 100, f"step {step}")
         snapshots.append(queue.find(job.job_id))
         job.progress(1, "done")
@@ -173,44 +176,44 @@ def lease(queue):
     return queue.lease_next(ACME, worker_id="w")
 
 
-def test_throttle_writes_again_after_interval(queue, lease, monkeypatch):
-    monkeypatch.setattr("telha_queue.worker.execution.running_job.WRITE_INTERVAL_SECS", 0)
-    throttle = ProgressThrottle(queue, lease)
+def test_buffer_writes_again_after_interval(queue, lease, monkeypatch):
+    monkeypatch.setattr("telha_queue.worker.execution.progress.WRITE_INTERVAL_SECS", 0)
+    buffer = ProgressBuffer(queue, lease)
     for fraction in (0.25, 0.5):
-        throttle.report(fraction, None)
+        buffer.report((fraction, None))
         assert queue.find(lease.job_id).progress == fraction
 
 
 def test_flush_retries_failed_progress_write(queue, lease, caplog, monkeypatch):
-    monkeypatch.setattr("telha_queue.worker.execution.running_job.WRITE_INTERVAL_SECS", 3600)
+    monkeypatch.setattr("telha_queue.worker.execution.progress.WRITE_INTERVAL_SECS", 3600)
     failing_queue = FailingQueue(queue, StorageError("no disk"))
-    throttle = ProgressThrottle(failing_queue, lease)
+    buffer = ProgressBuffer(failing_queue, lease)
     with caplog.at_level(logging.WARNING, "telha_queue.worker"):
-        throttle.report(0.5, "half")
-        throttle.report(0.6, None)
+        buffer.report((0.5, "half"))
+        buffer.report((0.6, None))
     assert (failing_queue.calls, len(caplog.records)) == (1, 1)  # failed writes are throttled too
     failing_queue.error = None
-    throttle.flush()
-    throttle.flush()
+    buffer.flush()
+    buffer.flush()
     assert (failing_queue.calls, queue.find(lease.job_id).progress) == (2, 0.6)
 
 
 def test_progress_after_lease_loss_is_dropped_silently(queue, lease, caplog):
     failing_queue = FailingQueue(queue, LeaseConflict(lease.job_id, held=2, presented=1, state=1))
-    throttle = ProgressThrottle(failing_queue, lease)
-    throttle.report(0.5, None)
-    throttle.flush()
+    buffer = ProgressBuffer(failing_queue, lease)
+    buffer.report((0.5, None))
+    buffer.flush()
     assert (failing_queue.calls, caplog.records) == (1, [])
 
 
-def test_throttle_is_thread_safe(queue, lease):
-    throttle = ProgressThrottle(queue, lease)
-    threads = [threading.Thread(target=throttle.report, args=(n / 10, f"{n}")) for n in range(8)]
+def test_buffer_is_thread_safe(queue, lease):
+    buffer = ProgressBuffer(queue, lease)
+    threads = [threading.Thread(target=buffer.report, args=((n / 10, f"{n}"),)) for n in range(8)]
     for thread in threads:
         thread.start()
     for thread in threads:
         thread.join()
-    throttle.flush()
+    buffer.flush()
     job = queue.find(lease.job_id)
     assert round(10 * job.progress) == int(job.progress_text)
 

@@ -402,7 +402,6 @@ class Executor:
             return
         if type(outcome) is Requeued and outcome.is_throttled:
             self._cooldowns.add(job, outcome)
-        job._flush_progress()
         if outcome is not DONE:
             outcome = self._add_backoff(job, limit_result_size(outcome, self._queue.config.max_payload_bytes))
         if type(outcome) is Failed:  # its exception keeps the handler's variables alive until it is reported

@@ -2,31 +2,21 @@
 
 from __future__ import annotations
 
-import logging
-import threading
 import time
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import Self
 
 from telha_queue._internal._worker import Phase, RunningJobBase
-from telha_queue._internal.locks import renew_in_forks
-from telha_queue.errors import JobError, LeaseConflict
+from telha_queue.errors import JobError
 from telha_queue.facade.running_jobs import RevocableJob, confirm_lease
 from telha_queue.job import JobRecord, LeaseStatus
 from telha_queue.keeper import Held
-from telha_queue.queue import Queue
 from telha_queue.tasks.job import Job
 from telha_queue.tasks.outcome import Outcome
 from telha_queue.tasks.task import AnyTask
+from telha_queue.worker.execution.progress import ProgressBuffer
 from telha_queue.worker.lanes import Share
-
-log = logging.getLogger("telha_queue.worker")
-
-WRITE_INTERVAL_SECS = 1.0
-"""Minimum time between two progress writes for one job."""
-_BACKGROUND_WAIT_SECS = 0.25
-"""Long enough that a report is normally stored when its call returns, even if another thread writes it."""
 
 
 class RunningJob(RunningJobBase, Job, RevocableJob):
@@ -82,85 +72,17 @@ class RunningJob(RunningJobBase, Job, RevocableJob):
         self.held.progress()
         self.has_progress, self.progressed_at = True, time.monotonic()
         if update is not None:
-            self._progress_throttle().report(*update)
+            self._progress_buffer().report(update)
 
-    def _progress_throttle(self) -> ProgressThrottle:
+    def _progress_buffer(self) -> ProgressBuffer:
         if self._throttle is None:
-            self._throttle = ProgressThrottle(self.queue, self.record)
-        throttle: ProgressThrottle = self._throttle
-        return throttle
+            self._throttle = ProgressBuffer(self.queue, self.record)
+        buffer: ProgressBuffer = self._throttle
+        return buffer
 
     def _buffered_progress(self) -> tuple[float, str | None] | None:
-        return self._progress_throttle().pending
-
-    def _stop_waiting_for_progress(self) -> None:
-        self._progress_throttle().writes_in_background = True
+        return None if self._throttle is None else self._progress_buffer().pending
 
     def _flush_progress(self) -> None:
         if self._throttle is not None and not self._has_written_outcome:
             self._throttle.flush()
-
-
-class ProgressThrottle:
-    """Throttles the progress updates of one job. Thread-safe.
-
-    Within the interval after a write, only the latest update is buffered. A failed write never fails the handler: the
-    update stays buffered until the next `report` or `flush`.
-    """
-
-    __slots__ = (
-        "_background", "_latest", "_lock", "_next_write_at", "_queue", "_record", "_settled", "writes_in_background",
-    )  # fmt: skip
-
-    def __init__(self, queue: Queue, record: JobRecord) -> None:
-        self.writes_in_background = False
-        """Whether `report` leaves its write to another thread, and waits for it only briefly."""
-        self._queue = queue
-        self._record = record
-        self._lock = renew_in_forks(threading.Lock())
-        """Held during a write."""
-        self._latest: tuple[float, str | None] | None = None
-        self._settled: tuple[float, str | None] | None = None
-        """The last update that needs no further write."""
-        self._next_write_at = 0.0
-        self._background: threading.Thread | None = None
-
-    @property
-    def pending(self) -> tuple[float, str | None] | None:
-        """The buffered update, if any. Does not block."""
-        latest = self._latest
-        return None if latest is self._settled else latest
-
-    def report(self, fraction: float, text: str | None) -> None:
-        """Write the update if the interval has passed; otherwise buffer it."""
-        self._latest = fraction, text
-        if not self.writes_in_background:
-            self._write_if_due()
-        elif time.monotonic() >= self._next_write_at and not (self._background and self._background.is_alive()):
-            thread = self._background = threading.Thread(target=self._write_if_due, name="telha-progress", daemon=True)
-            with suppress(RuntimeError):  # out of threads, so the update stays buffered
-                thread.start()
-                thread.join(_BACKGROUND_WAIT_SECS)
-
-    def flush(self) -> None:
-        """Write the buffered update, if any."""
-        with self._lock:
-            self._write()
-
-    def _write_if_due(self) -> None:
-        with self._lock:
-            if time.monotonic() >= self._next_write_at:
-                self._write()
-
-    def _write(self) -> None:
-        if (update := self.pending) is None:
-            return
-        self._next_write_at = time.monotonic() + WRITE_INTERVAL_SECS
-        try:
-            self._queue.progress(self._record, *update)
-        except LeaseConflict:
-            self._settled = update  # it can never be written; the handler finds out through `job.lost`
-        except JobError as error:
-            log.warning("job %s: could not write progress: %s", self._record.job_id, error)
-        else:
-            self._settled = update

@@ -13,10 +13,11 @@ from typing import Any, TypeVar
 
 from telha_queue.tasks import tracing
 from telha_queue.workflows.overlap.branches import Branches
-from telha_queue.workflows.overlap.calls import Branch, Event, FlowCall, Request, running_call
+from telha_queue.workflows.overlap.calls import Branch, Event, Request, running_call
 from telha_queue.workflows.overlap.equal_calls import equal_calls
 from telha_queue.workflows.overlap.hooks import BranchTask
 from telha_queue.workflows.overlap.replay import OverlappingReplay
+from telha_queue.workflows.overlap.storing import Storing
 from telha_queue.workflows.overlap.stretch import ONE_AT_A_TIME, Interrupted
 from telha_queue.workflows.overlap.waiting import Waiting
 from telha_queue.workflows.replay import InvalidStep, Suspended
@@ -49,7 +50,7 @@ class Running:
         """The request whose function runs in its caller's task, and that task's `cancelling()` before."""
 
     def submit(self, blocking: Callable[[], R]) -> asyncio.Future[R]:
-        """Call a function that uses the replay in a thread."""
+        """Call a function that uses the replay. See `Writes.submit`."""
         return self._writes.submit(blocking, overlaps=True)
 
     def end_turn(self) -> None:
@@ -238,14 +239,8 @@ class Running:
             waiting.fire(ready)
             return
         del waiting.ready[ready]
-
-        def store(call: FlowCall, value: Any) -> Step:
-            assert call.end is not None
-            replay.store_errors()
-            return call.end(replay.resume(call), value)
-
         try:
-            step = await self.submit(partial(ready.context.run, store, ready.call, ready.value))
+            step = await self.submit(Storing(replay, ready.call, ready.value, ready.context))
         except Suspended:
             self._wait_for_halt(ready)
         else:
