@@ -52,6 +52,15 @@ def test_pauses_and_long_filters_apply(queue):
     assert refill(queue) == [ids[1], *later]
 
 
+def test_large_claim_is_prepared_and_survives_a_new_schema(postgres, postgres_schema, postgres_url, queue):
+    for _ in range(2):
+        ids = enqueue(queue, [PLAIN] * 21)
+        assert refill(queue, prefetch=20) == ids
+        assert queue.database.read("SELECT true FROM pg_prepared_statements WHERE statement ~ '^DECLARE'")
+        postgres.execute(f"DROP SCHEMA {postgres_schema} CASCADE")
+        connect(postgres_url).close()
+
+
 def test_write_that_lost_a_race_leaves_no_leases_behind(queue, postgres_url):
     ids, lease = enqueue(queue, [PLAIN] * 10), start(queue)
     with connect(postgres_url) as other:
