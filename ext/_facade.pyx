@@ -546,8 +546,8 @@ cdef class QueueBase:
             lease_ttl_secs: As for `lease_next`.
             prefetch: The most jobs to lease after the first `n`, up to 1,000 in all. The lease stops at the first job
                 that has been leased before, is allowed fewer than three attempts, has a unique key or an expiry, or is
-                a workflow's child. It may stop sooner. Nothing is prefetched without an outcome, under a limit, fair
-                scheduling or `max_crashes`, or if the server, owner or schema is that of 0.3.0 or older.
+                a workflow's child. It may stop sooner. Nothing is prefetched without an outcome, under fair scheduling
+                or `max_crashes`, or while `scope` and `kinds` match a ready job of a kind that any limit applies to.
             prefetch_bytes: The total size that the payloads of those jobs may have.
             prefetch_kinds: Prefetching also stops at the first job that is not of these kinds.
 

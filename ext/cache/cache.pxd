@@ -364,5 +364,7 @@ cdef extern from "cache/scheduler.hpp" namespace "telha" nogil:
         void end_call() noexcept
         void advance(int64_t now_us) noexcept
         void drop(const ScheduledJob& job) noexcept
+        bint is_limited(const Bytes& kind) noexcept
+        bint allows_prefetch(const char* scope, const KindFilter& kinds) noexcept
         bint has_refusals() noexcept
         int64_t next_due_us(const char* scope, const KindFilter& kinds) noexcept

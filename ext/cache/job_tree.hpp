@@ -155,13 +155,22 @@ struct JobTree {
     if (--kind.flows == 0) kinds.erase(kinds.find(kind.name));
   }
 
-  void for_each_flow(const char* scope, const KindFilter& filter, auto visit) noexcept {
+  // Whether `test` holds for a flow of a scope (null: all) that the filter matches.
+  bool any_flow(const char* scope, const KindFilter& filter, auto test) noexcept {
     auto found = scope ? scopes.find(std::string_view(scope, kScopeBytes)) : scopes.begin();
     for (; found != scopes.end(); found = scope ? scopes.end() : std::next(found)) {
       for (auto& [kind, flow] : found->second) {
-        if (filter.matches(kind)) visit(flow);
+        if (filter.matches(kind) && test(flow)) return true;
       }
     }
+    return false;
+  }
+
+  void for_each_flow(const char* scope, const KindFilter& filter, auto visit) noexcept {
+    any_flow(scope, filter, [&](Flow& flow) {
+      visit(flow);
+      return false;
+    });
   }
 
   // Visits the lanes or flows that make up the key of `job`. Requires limit.is_within_scope().

@@ -322,6 +322,11 @@ struct Limits {
     return std::ranges::any_of(all, [&](const Limit& limit) { return limit.running >= 0 && limit.governs(job); });
   }
 
+  // Whether any limit names a kind, for whichever scope or group.
+  bool covers(std::string_view kind) const noexcept {
+    return std::ranges::any_of(all, [&](const Limit& limit) { return limit.matches_kind(kind); });
+  }
+
   // Whether `test(retried jobs)` holds for any ordered key of a job that has such jobs. The first is the key's holder.
   bool any_held_key(const JobTraits& job, auto test) noexcept {
     return std::ranges::any_of(all, [&](Limit& limit) {

@@ -250,6 +250,24 @@ class Scheduler {
 
   void end_call() noexcept { refusals_.end_call(Refresh{this}); }
 
+  bool is_limited(const Bytes& kind) const noexcept { return limits.covers(view_of(kind)); }
+
+  // False under fairness, or if a matching job of a limited kind is due, even one that its limit holds back.
+  // Also false if it would take a long search to rule that out.
+  bool allows_prefetch(const char* scope, const KindFilter& kinds) noexcept {
+    if (is_fair_ || !has_jobs) return false;
+    const auto is_wanted = [&](const Kind& kind) {
+      return kind.pending > 0 && kinds.matches(kind.name) && limits.covers(kind.name);
+    };
+    if (std::ranges::none_of(tree.kinds, [&](const auto& entry) { return is_wanted(entry.second); })) return true;
+    size_t seen = 0;
+    const auto may_be_due = [&](const auto& entry) { return ++seen > kMaxLookahead || !entry.second.due.is_empty(); };
+    return !tree.any_flow(scope, kinds, [&](const Flow& flow) {
+      if (++seen > kMaxLookahead) return true;
+      return is_wanted(*flow.kind) && !is_paused(flow) && std::ranges::any_of(flow.lanes, may_be_due);
+    });
+  }
+
   // Whether a budget holds a job back. Any other job that becomes eligible can then change what the budget refuses.
   bool has_refusals() const noexcept { return refusals_.any(); }
 

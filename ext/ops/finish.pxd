@@ -31,7 +31,7 @@ cdef struct NextLease:
     size_t n
     LeaseRequest request
     const Command* command
-    Prefetch* prefetch  # NULL for none. A second write prefetches nothing
+    Prefetch* prefetch  # NULL for none
     bint needs_second_write
     bint owes_sync  # this call has deferred the fsync of its first write
 
@@ -84,7 +84,9 @@ cdef inline Status complete_and_lease(
 cdef inline void _lease_rest(
     Store* store, const NextLease* following, size_t n, ReceiptKind kind, List[Outcome]* out
 ) noexcept nogil:
-    lease_more(store, following.scope, following.request, n, INT64_MAX, following.command, kind, out)
+    lease_more(
+        store, following.scope, following.request, n, INT64_MAX, following.prefetch, following.command, kind, out
+    )
 
 
 cdef inline Status _write_together(
@@ -122,10 +124,10 @@ cdef inline Status _write_together(
                 store, following.scope, following.request, following.n, False, following.command, batch, &leases, out
             ).ok()
     following.needs_second_write = leases.would_block
-    if may_lease and following.prefetch != NULL and out.size() - leases.first == following.n and not leases.has_failed:
-        leases.has_failed = not stage_prefetch(
+    if may_lease and following.prefetch != NULL and out.size() - leases.first == following.n:
+        stage_prefetch(
             store, following.scope, following.request, following.prefetch, following.command, batch, &leases, out
-        ).ok()
+        )
     if batch.Count() > 0:
         if kind == FINISH_RECEIPT and (following.needs_second_write or not thread_finished_jobs().is_empty()):
             following.owes_sync = store.defer_sync()

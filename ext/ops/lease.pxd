@@ -13,7 +13,7 @@ from cache.cache cimport (
 from ops.prefetch cimport Prefetch, admit_prefetch
 from record.command cimport Command
 from record.keys cimport JOB_ID_AT, JOB_ID_BYTES, KEY_BYTES, PENDING, key_state
-from record.record cimport RecordView, Row, UninitializedView, kMaxBatchJobs
+from record.record cimport RecordView, Row, UninitializedView, kMaxBatchJobs, kind_of
 from record.transitions cimport is_expired
 from storage.rocksdb cimport WriteBatch
 from storage.storage cimport CODE_NOT_FOUND, Status
@@ -63,7 +63,7 @@ cdef inline Status lease(
         if not status.ok() or out.size() > 0:
             return status
         # Every lease of the first attempt has ended. An empty reply would wrongly say that no job is ready.
-    return lease_more(store, scope, request, n, max_bytes, command, LEASE_RECEIPT, out)
+    return lease_more(store, scope, request, n, max_bytes, NULL, command, LEASE_RECEIPT, out)
 
 
 cdef inline Status lease_more(
@@ -72,15 +72,19 @@ cdef inline Status lease_more(
     LeaseRequest request,
     size_t n,
     int64_t max_bytes,
+    Prefetch* prefetch,
     const Command* command,
     ReceiptKind kind,
     List[Outcome]* out,
 ) noexcept nogil:
-    """Like `lease`, but `out` may hold the call's earlier outcomes, which the receipt repeats and an error keeps."""
+    """Like `lease`, but `out` may hold the call's earlier outcomes, which the receipt repeats and an error keeps.
+
+    `prefetch` may be NULL.
+    """
     cdef LeaseBatch leases
     cdef Status status
     leases.first, leases.remaining_bytes = out.size(), max_bytes
-    status = _lease_guarded(store, scope, request, n, command, kind, &leases, out)
+    status = _lease_guarded(store, scope, request, n, prefetch, command, kind, &leases, out)
     if not status.ok():
         out.resize(leases.first)
     if leases.has_released_turn:
@@ -93,6 +97,7 @@ cdef inline Status _lease_guarded(
     const char* scope,
     LeaseRequest request,
     size_t n,
+    Prefetch* prefetch,
     const Command* command,
     ReceiptKind kind,
     LeaseBatch* leases,
@@ -106,6 +111,8 @@ cdef inline Status _lease_guarded(
         return status
     request.now_us = store.advance_time(request.now_us)
     status = stage_leases(store, scope, request, n, True, command, batch, leases, out)
+    if status.ok() and prefetch != NULL and out.size() - leases.first == n:
+        stage_prefetch(store, scope, request, prefetch, command, batch, leases, out)
     if status.ok() and batch.Count() > 0:
         put_receipt(store, batch, kind, out, NULL)
         status = store.commit(batch)
@@ -143,13 +150,16 @@ cdef inline Status stage_leases(
     if store.scheduler.may_be_active() and status.ok():
         status = load_limits(store)
         if store.scheduler.is_active():
-            return _stage_scheduled(store, &lock, scope, request, n, may_wait, command, batch, leases, out)
+            if not may_wait and (store.scheduler.has_limits() or not store.scheduler.has_jobs):
+                leases.would_block = True
+                return Status()
+            return _stage_scheduled(store, &lock, scope, request, n, may_wait, NULL, command, batch, leases, out)
     if not status.ok():
         return status
     return _stage_in_order(store, &lock, scope, request, n, may_wait, NULL, command, batch, leases, out)
 
 
-cdef inline Status stage_prefetch(
+cdef inline void stage_prefetch(
     Store* store,
     const char* scope,
     LeaseRequest request,
@@ -159,12 +169,29 @@ cdef inline Status stage_prefetch(
     LeaseBatch* leases,
     List[Outcome]* out,
 ) noexcept nogil:
-    """After `stage_leases`, stage more until a job does not qualify or would need a wait."""
+    """After `stage_leases`, stage more until a job does not qualify or would need a wait.
+
+    An error only ends the batch.
+    """
     cdef MutexLock lock = MutexLock(store.mutex)
     cdef size_t n = out.size() - leases.first + prefetch.n
-    if store.scheduler.is_active():
-        return Status()
-    return _stage_in_order(store, &lock, scope, request, n, False, prefetch, command, batch, leases, out)
+    cdef Status status
+    if leases.has_failed:
+        return
+    if not store.scheduler.is_active():
+        status = _stage_in_order(store, &lock, scope, request, n, False, prefetch, command, batch, leases, out)
+    elif not _has_limited_job(store, leases, out) and store.scheduler.allows_prefetch(scope, request.kinds[0]):
+        status = _stage_scheduled(store, &lock, scope, request, n, False, prefetch, command, batch, leases, out)
+    leases.has_failed = not status.ok()
+
+
+cdef inline bint _has_limited_job(Store* store, LeaseBatch* leases, List[Outcome]* out) noexcept nogil:
+    """Whether this call has leased a job of a limited kind. Requires the store mutex."""
+    cdef size_t i
+    for i in range(leases.first, out.size()):
+        if store.scheduler.is_limited(kind_of(out.at(i).row.value())):
+            return True
+    return False
 
 
 cdef inline Status _stage_in_order(
@@ -204,12 +231,13 @@ cdef inline Status _stage_scheduled(
     LeaseRequest request,
     size_t n,
     bint may_wait,
+    Prefetch* prefetch,
     const Command* command,
     WriteBatch* batch,
     LeaseBatch* leases,
     List[Outcome]* out,
 ) noexcept nogil:
-    """Stage the leases that the scheduler chooses.
+    """Stage the leases that the scheduler chooses. `prefetch` may be NULL.
 
     Each is staged and counted without releasing the store mutex, so a slot is taken only for a lease that is in the
     batch. For the same reason, an error after the first lease only ends the batch.
@@ -218,9 +246,6 @@ cdef inline Status _stage_scheduled(
     cdef ReadyJob ready
     cdef size_t staged
     cdef Status status
-    if not may_wait and (store.scheduler.has_limits() or not store.scheduler.has_jobs):
-        leases.would_block = True
-        return status
     if not store.scheduler.has_jobs:
         leases.has_released_turn = True
         store.release_turn()
@@ -240,6 +265,8 @@ cdef inline Status _stage_scheduled(
             store.scheduler.end_call()
             store.locks.wait_for(lock[0], JobId(ready.key + JOB_ID_AT))
             continue
+        if prefetch != NULL and not admit_prefetch(store, &ready, prefetch):
+            break
         staged = out.size()
         status = _stage_lease(store, &ready, request.now_us, command, batch, leases, out)
         leases.skipped.clear()  # the job has not left the scheduler, so there is nothing to put back

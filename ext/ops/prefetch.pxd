@@ -39,6 +39,7 @@ cdef inline bint admit_prefetch(Store* store, const ReadyJob* ready, Prefetch* p
         and job.expires_at < 0
         and not _is_child_key(job.idempotency_key)
         and prefetch.kinds.matches(job.kind)
+        and not store.scheduler.is_limited(job.kind)
     )
 
 

@@ -260,7 +260,7 @@ class Slots:
     def may_hold(self) -> bool:
         """False if held jobs could overtake others, or count toward `jobs_left` without running."""
         is_limited = self._permits.lanes or (self._limits and self._limits.reached) or self._jobs_left != _UNLIMITED
-        return self._permits.general.total > 1 and not (is_limited or self.batch_sizes)
+        return self._permits.general.total > 1 and not is_limited
 
     def hold(self, jobs: Sequence[RunningJob], until: float) -> None:
         """Hold leased jobs, while no others are held. None of them gets a slot after the monotonic time `until`."""

@@ -42,6 +42,10 @@ def run(queue, name):
         for job in queue.lease_many(None, 1, kinds="free", worker_id=name):
             queue.release(job)
         leased = queue.lease_many(SCOPE, 3, kinds="free", worker_id=name)
+        report("ran", *(str(job.job_id) for job in leased))
+        terms = {"scope": SCOPE, "kinds": ["free", "first", "second"], "worker_id": name}
+        _, leased = queue.finish_many(leased, n=1, prefetch=3, prefetch_bytes=100, **terms)
+        assert all(job.kind == "free" for job in leased[1:]), "a limited job was prefetched"
         for job in leased + queue.lease_many(SCOPE, 3, kinds=["first", "second"], worker_id=name):
             report("ran", str(job.job_id))
             queue.complete(job)

@@ -3,6 +3,8 @@
 This writes `stored/postgres_N` for the current schema version. Never regenerate the recording of a released version:
 it is the evidence of what that release wrote. Use the oldest supported PostgreSQL, whose dumps all later ones accept.
 
+If the version's migration changes only functions, the recording has only those, and shares the previous one's rows.
+
 `postgres_2/queue.sql` has no worker. `workers.sql` beside it holds the row that release 99142fb writes for `WORKER`.
 """
 
@@ -10,8 +12,9 @@ import re
 import subprocess
 
 from telha_queue import Exact, connect
+from telha_queue.engines.postgres.migration_script import migrations
 from telha_queue.engines.postgres.recovery import fence_lost_writes
-from telha_queue.postgres import latest_version
+from telha_queue.postgres import latest_version, migrate
 from telha_queue.reports import WorkerSchedule
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
@@ -24,6 +27,7 @@ from tests.postgres.programs import bin_directory
 from tests.postgres.servers import Server
 
 PLACEHOLDER = "stored_queue"
+FUNCTIONS = "functions.sql"
 WORKER = {
     "scope": ACME,
     "kinds": (Exact("relatório"), "sync:"),
@@ -56,10 +60,18 @@ def rows_of(text):
     return re.search(r"(?ms)^INSERT INTO .*^SELECT pg_catalog\.setval.*?\n", text)[0]
 
 
+def layers(recording):
+    """Return the folders whose files make up a recording, starting with the one that has its rows."""
+    if not (recording / FUNCTIONS).exists():
+        return [recording]
+    return [*layers(STORED / f"postgres_{int(recording.name.removeprefix('postgres_')) - 1}"), recording]
+
+
 def read_dump(recording):
     """Return a recording's SQL. One named `postgres_N_SUBJECT` may have only rows, for the tables of `postgres_N`."""
-    if (recording / "queue.sql").exists():
-        return (recording / "queue.sql").read_text()
+    if not (recording / "rows.sql").exists():
+        first, *later = layers(recording)
+        return (first / "queue.sql").read_text() + "".join((folder / FUNCTIONS).read_text() for folder in later)
     text = read_dump(recording.with_name(recording.name.rpartition("_")[0]))
     return text.replace(rows_of(text), (recording / "rows.sql").read_text())
 
@@ -84,6 +96,16 @@ def record(server, target):
         stored_queue.save_contents(queue, target)
 
 
+def record_functions(server, target):
+    """Record the functions that differ from those of the previous version."""
+    migrate(server.url(schema=PLACEHOLDER))
+    previous = read_dump(STORED / f"postgres_{latest_version() - 1}").replace("CREATE OR REPLACE ", "CREATE ")
+    functions = re.findall(r"(?ms)^CREATE (FUNCTION .*?)(?=^CREATE |^SET )", dump(server, PLACEHOLDER))
+    target.mkdir(exist_ok=True)
+    (target / FUNCTIONS).write_text("".join(f"CREATE OR REPLACE {each}" for each in functions if each not in previous))
+
+
 if __name__ == "__main__":
+    has_statements = re.search(r"(?m)^(?!--|$)", migrations()[-1].text())
     with Server() as temporary_server:
-        record(temporary_server, STORED / f"postgres_{latest_version()}")
+        (record if has_statements else record_functions)(temporary_server, STORED / f"postgres_{latest_version()}")

@@ -15,7 +15,7 @@ from telha_queue.testing import START_US, ManualClock
 from tests.compat import stored_receipts
 from tests.compat.stored_budgets import check_budgets
 from tests.compat.stored_limits import check_limits
-from tests.compat.stored_postgres import WORKER, load
+from tests.compat.stored_postgres import WORKER, layers, load, read_dump
 from tests.compat.stored_queue import ACME, CONFIG, LARGE, PAUSED, STORED, contents, lease
 from tests.postgres.schemas import definitions
 
@@ -25,7 +25,11 @@ SCHEMAS = [f"postgres_{version + 1}" for version in range(latest_version())]
 
 @pytest.fixture(params=DIRECTORIES + SCHEMAS)
 def recording(request, tmp_path):
-    return shutil.copytree(STORED / request.param, tmp_path / "recording")
+    source = STORED / request.param
+    copy = shutil.copytree(layers(source)[0], tmp_path / "recording")
+    if request.param in SCHEMAS:
+        (copy / "queue.sql").write_text(read_dump(source))
+    return copy
 
 
 @pytest.fixture

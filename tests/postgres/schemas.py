@@ -4,14 +4,14 @@ import threading
 from difflib import unified_diff
 
 from telha_queue.postgres import migration_sql
-from tests.compat.stored_postgres import dump, load
+from tests.compat.stored_postgres import dump, load, read_dump
 from tests.compat.stored_queue import STORED
 from tests.polling import wait_until
 
 
 def create_schema(server, schema, version):
     """Create an empty queue from the recording of the release with that schema version."""
-    load(server, schema, (STORED / f"postgres_{version}" / "queue.sql").read_text())
+    load(server, schema, read_dump(STORED / f"postgres_{version}"))
     server.empty(schema)
 
 

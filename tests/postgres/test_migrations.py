@@ -55,7 +55,7 @@ def wait_for_blocked_step(server):
     server.wait_until(lambda: server.execute(waiting))
 
 
-@pytest.mark.parametrize("version", [1, 2, 3, 0])
+@pytest.mark.parametrize("version", [1, 2, 3, 5, 0])
 @pytest.mark.parametrize("endpoint", ["postgres", "pgbouncer"])
 def test_concurrent_connections_create_or_upgrade_the_queue(request, postgres, postgres_schema, endpoint, version):
     url, log_bytes = request.getfixturevalue(endpoint).url(schema=postgres_schema), postgres.log.stat().st_size
@@ -149,7 +149,7 @@ def test_printed_sql_upgrades_the_queue(postgres, postgres_url, postgres_schema,
     assert_fully_upgraded(postgres, postgres_schema)
 
 
-@pytest.mark.parametrize("version", [1, 2, 3, 4])
+@pytest.mark.parametrize("version", [1, 2, 3, 4, 5])
 def test_role_that_cannot_upgrade(postgres, postgres_url, postgres_schema, role, version):
     create_schema(postgres, postgres_schema, version)
     postgres.execute(f"""

@@ -1,8 +1,11 @@
-"""Prefetching beside other claims and older schemas. tests/engine/test_prefetch.py covers its rules."""
+"""Prefetching beside other claims and changes of limits. tests/engine/test_prefetch.py covers its rules."""
+
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
 from telha_queue import JobSpec, JobState, Scope, connect
+from tests.postgres.activity import wait_until_blocked
 
 SCOPE, PLAIN = Scope.named("shop"), JobSpec("mail", b"1")
 
@@ -50,6 +53,32 @@ def test_pauses_and_long_filters_apply(queue):
     queue.pause(paused)
     later = enqueue(queue, [PLAIN])
     assert refill(queue) == [ids[1], *later]
+
+
+def test_limit_of_another_process_applies_to_the_next_refill(queue, postgres_url):
+    ids = enqueue(queue, [PLAIN] * 20)
+    with connect(postgres_url) as other:
+        other.set_limit("unused", kinds="api", running=1)
+        assert refill(queue) == ids[:4]
+        other.set_limit("mail", kinds="mail", running=5)
+        assert refill(queue) == ids[4:5]
+        assert refill(queue) == []  # the prefetched jobs count as running
+        other.remove_limit("mail")
+        assert refill(queue) == ids[5:9]
+
+
+def test_refill_that_waits_for_a_new_limit_obeys_it(postgres, postgres_url, queue):
+    queue.set_limit("unused", kinds="api", running=1)
+    ids, lease = enqueue(queue, [PLAIN] * 10), start(queue)
+    with ThreadPoolExecutor() as threads, connect(postgres_url) as other:
+
+        def add_limit():
+            other.set_limit("mail", kinds="mail", running=5)
+            refilled = threads.submit(refill, queue, lease)
+            wait_until_blocked(postgres)
+            return refilled
+
+        assert other.database.transaction(add_limit).result() == ids[:1]
 
 
 def test_large_claim_is_prepared_and_survives_a_new_schema(postgres, postgres_schema, postgres_url, queue):

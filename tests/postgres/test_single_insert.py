@@ -5,8 +5,9 @@ from unittest.mock import patch
 
 import pytest
 
-from telha_queue import Scope, connect
+from telha_queue import JobSpec, Scope, connect
 from telha_queue.engines.interface import JobGroup, NewJob
+from telha_queue.engines.postgres.write import APPLIED, APPLIED_UNDER_LIMITS
 from tests.postgres.activity import wait_until_blocked
 from tests.postgres.engines import NOW, OTHER_SCOPE, SCOPE, enqueue, open_engine
 
@@ -62,10 +63,24 @@ def test_it_yields_to_a_later_schema_and_is_tried_again_after_tidying(engine):
         enqueue(engine)
     engine.database.write("CREATE OR REPLACE FUNCTION {schema}.schema_version() RETURNS integer RETURN 99")
     assert needs_write_v1(engine)
-    engine.database.write("CREATE OR REPLACE FUNCTION {schema}.schema_version() RETURNS integer RETURN 5")
+    engine.database.write("CREATE OR REPLACE FUNCTION {schema}.schema_version() RETURNS integer RETURN 6")
     assert needs_write_v1(engine)
     engine.tidy()
     assert not needs_write_v1(engine)
+
+
+def test_limit_slows_only_the_writes_of_its_kinds(postgres_url):
+    with connect(postgres_url) as queue:
+        engine = queue._engine
+        queue.set_limit("api", kinds="api", running=1)
+        with patch.object(engine, "_announce", wraps=engine._announce) as announce:
+            for kinds in ["mail", "mail"], ["mail", "api"]:
+                queue.enqueue_many(Scope.SYSTEM, [JobSpec(kind) for kind in kinds])
+        assert [call.args[1] for call in announce.call_args_list] == [APPLIED, APPLIED_UNDER_LIMITS]
+        for kind, is_single in ("mail", True), ("api", False):
+            queue.enqueue(Scope.SYSTEM, kind)
+            assert engine._tries_insert_one == is_single
+        assert not queue.fsck().findings
 
 
 def test_new_jobs_of_several_scopes_need_no_rules(engine):

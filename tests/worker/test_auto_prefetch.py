@@ -222,6 +222,66 @@ def test_app_holds_tasks_by_default_but_no_part_of_a_workflow(monkeypatch):
     assert {job.kind for job in held} == {"plain"}
 
 
+@pytest.mark.parametrize("is_async", [False, True], ids=["def", "async"])
+def test_batch_task_and_limit_leave_other_tasks_held(queue, monkeypatch, is_async):
+    app, held, hold, ran = App("unused"), [], auto_prefetch.AutoPrefetch.hold, []
+    monkeypatch.setattr(auto_prefetch.AutoPrefetch, "hold", lambda *args: held.extend(args[1]) or hold(*args))
+
+    def run(number: int) -> None:
+        ran.append(number)
+
+    async def run_async(number: int) -> None:
+        ran.append(number)
+
+    @app.task("batched", batch=4, batch_wait_secs=0)
+    def batched(number: list[int]) -> None:
+        ran.extend(number)
+
+    plain, limited = app.task("plain")(run_async if is_async else run), app.task("limited")(run)
+    app._source.relocate(app._source.location, queue)
+    queue.set_limit("api", kinds="limited", running=1)
+    tasks = [limited] * 3 + ([plain] * 60 + [batched] * 5) * 3
+    queue.enqueue_many(app.scope, [each.spec(number) for number, each in enumerate(tasks)])
+    with app.worker(concurrency=2) as worker:
+        assert worker.wait_idle()
+    assert sorted(ran) == list(range(len(tasks)))
+    assert {(job.state, job.lease_generation) for job in queue.list(limit=1000)} == {(JobState.COMPLETED, 1)}
+    assert {job.kind for job in held} == {"plain"}
+
+
+@pytest.mark.parametrize("is_late", [False, True], ids=["ready", "late"])
+def test_batch_runs_and_is_stored_while_jobs_are_held(queue, start_worker, wait_until, is_late):
+    proceed = threading.Event()
+    x = task("x")(lambda job: not job.payload or proceed.wait(2 * TIMEOUT_SECS))
+    batched = task("batched", batch=2, batch_wait_secs=1000)(lambda jobs: None)
+    specs = [x.spec(b"long"), x.spec(), batched.spec(), *[x.spec(b"long")] * 20, *[batched.spec()] * (not is_late)]
+    queue.enqueue_many(ACME, specs)
+    worker = start_worker(x, batched, concurrency=2, prefetch="auto")
+    if is_late:
+        wait_until(lambda: worker.load()["general"] == (2, 2, HELD))
+        queue.enqueue_many(ACME, [batched.spec()])
+    wait_until(lambda: queue.counts()[JobState.COMPLETED] == 3)
+    wait_until(lambda: worker.load()["general"] == (2, 2, HELD - 1))
+    proceed.set()
+
+
+def test_worker_seldom_asks_while_the_queue_refuses(queue, start_worker, monkeypatch):
+    asked, finish_many = [], queue.finish_many
+
+    def record(*args, **options):
+        if options.get("n"):
+            asked.append("prefetch" in options)
+        return finish_many(*args, **options)
+
+    monkeypatch.setattr(queue, "finish_many", record)
+    x = task("x")(lambda job: None)
+    queue.set_limit("all", running=100)
+    queue.enqueue_many(ACME, [x.spec()] * 200)
+    assert start_worker(x, concurrency=2, prefetch="auto").wait_idle()
+    assert [index for index, has_asked in enumerate(asked) if has_asked][:7] == [0, 1, 3, 7, 15, 31, 63]
+    assert sum(asked) <= 12
+
+
 @pytest.mark.quick
 def test_unknown_word_is_rejected():
     with pytest.raises(ConfigError, match="'auto' or an integer"):

@@ -9,7 +9,7 @@ from telha_queue import JobState, QueueConfig, Scope
 from telha_queue.errors import InvalidArgument, StorageError
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Job, Lane, Permanent, Worker, task
-from telha_queue.worker.leasing import auto_prefetch, lease_monitor, outcome_writer, refills
+from telha_queue.worker.leasing import lease_monitor, outcome_writer, refills
 
 ACME = Scope.named("acme")
 
@@ -98,17 +98,6 @@ def test_batch_that_a_refill_opens_is_filled_and_started(queue, start_worker, mo
     start_worker(x, embed, concurrency=1)
     wait_until(lambda: len(calls) == 4)
     assert (sizes, calls) == ([size], [(0, 1), (1, 1), (0, size - 1), (size, 0)])
-
-
-@pytest.mark.quick
-def test_no_job_is_held_beside_a_batch_task(queue, start_worker, monkeypatch):
-    x, embed = task("x")(lambda job: None), task("embed", batch=8)(lambda jobs: None)
-    monkeypatch.setattr(auto_prefetch, "MIN_SHORT_JOBS", 0)
-    monkeypatch.setattr(auto_prefetch.AutoPrefetch, "_measure_rate", lambda self: 1000)
-    queue.enqueue_many(ACME, [x.spec()] * 20)
-    calls = record_calls(monkeypatch, queue)
-    assert start_worker(x, embed, concurrency=2, prefetch="auto").wait_idle()
-    assert max(leased for _, leased in calls) == 2
 
 
 @pytest.mark.parametrize("error", [InvalidArgument("no such kind"), StorageError("full"), MemoryError()])

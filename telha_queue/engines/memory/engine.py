@@ -50,7 +50,7 @@ from telha_queue.engines.rules import enqueue, owned_rows, retention, updates
 from telha_queue.engines.rules import settings as setting_rules
 from telha_queue.engines.rules.budgets import Call
 from telha_queue.engines.rules.limits import key_order, matches_kind
-from telha_queue.engines.rules.prefetch import may_prefetch
+from telha_queue.engines.rules.prefetch import is_limited, may_prefetch
 from telha_queue.engines.rules.store import JobKey, KeyType, StoredJob, get
 from telha_queue.engines.rules.workers import WorkerRegistry
 from telha_queue.job import (
@@ -187,7 +187,7 @@ class MemoryEngine(Engine):
 
     def _lease_with_prefetch(self, n: int, terms: LeaseTerms, now_us: int) -> JobRecords:
         scope, kinds, worker_id, ttl_us, prefetch = terms
-        if prefetch is not None and not self._limits.specs():
+        if prefetch is not None and not self._has_limited_job(scope, kinds, now_us):
             count, max_bytes, prefetch_kinds = prefetch
             for job in islice(self._ready(self._usage(now_us), scope, kinds, now_us, False), n, n + count):
                 max_bytes -= job.fields.payload_bytes
@@ -195,6 +195,16 @@ class MemoryEngine(Engine):
                     break
                 n += 1
         return self.lease_many(scope, n, MAX_LEASE_BYTES, kinds, worker_id, ttl_us, now_us)
+
+    def _has_limited_job(self, scope: bytes | None, kinds: Kinds, now_us: int) -> bool:
+        """Whether a matching job of a limited kind is ready, even if its limit holds it back."""
+        self._rows.lanes.unpark()
+        seen: set[Branch] = set()
+        for job in self._due(scope, kinds, now_us, seen):
+            if is_limited(job.fields.kind, self._limits.specs()):
+                return True
+            seen.add(flow_of(job))
+        return False
 
     # Transactions and application data
 

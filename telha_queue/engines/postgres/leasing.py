@@ -35,7 +35,7 @@ from telha_queue.engines.postgres.parameters import bytea_array, kind_bounds
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, read_row
 from telha_queue.engines.postgres.scan_bounds import ClaimBounds
 from telha_queue.engines.postgres.session import OwnedSession, Rows, log
-from telha_queue.engines.postgres.write import APPLIED_UNDER_LIMITS, Write, new_version
+from telha_queue.engines.postgres.write import Write, new_version
 from telha_queue.engines.rules.updates import fenced_many
 from telha_queue.errors import CorruptRecord, JobError, StoreClosed, TooBusy, UnsupportedVersion
 from telha_queue.job import JobRecord
@@ -105,8 +105,6 @@ class Leasing(Operations):
     def _reset_process_state(self) -> None:
         super()._reset_process_state()
         self._claim_bounds = ClaimBounds(self.database)
-        self._has_limits = False
-        """As of the last write with a claim. Limits rule out prefetching, and a smaller claim needs no cursor."""
         self._unreceived = UnreceivedLeases(self.database, self._release_claim)
 
     def _send(self, sent: list[ClaimId], claim: Claim, write: Sequence[Any] = (), continues: bool = False) -> Rows:
@@ -195,7 +193,6 @@ class Leasing(Operations):
             rows = self._send(sent, claim, arguments)
             if not rows:
                 return None
-            self._has_limits = rows[0][0] == APPLIED_UNDER_LIMITS
             self._after_commit(write, rows[0][0])
             with suppress(JobError):
                 return self._collect(claim, [row[1:] for row in rows if row[1] is not None], sent)
@@ -236,7 +233,7 @@ class Leasing(Operations):
     def _prefetch_arguments(self, claim: Claim) -> list[Any]:
         """Return the fields of `prefetch_v1`, or none if the settings allow no prefetching."""
         config = self._config
-        if claim.prefetch is None or config.fairness == "fair" or config.max_crashes or self._has_limits:
+        if claim.prefetch is None or config.fairness == "fair" or config.max_crashes:
             return []
         count, max_bytes, kinds = claim.prefetch
         return [count, max_bytes, kind_bounds(kinds), 1 if config.max_attempts >= MIN_PREFETCH_ATTEMPTS else 2]

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from telha_queue.config import MIN_PREFETCH_ATTEMPTS, QueueConfig
-from telha_queue.engines.interface import Kinds
+from telha_queue.engines.interface import Kinds, LimitSpec
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.model.record import RecordFields
 
@@ -11,8 +13,18 @@ CHILD_KEY_PREFIX = "child "
 """Starts the idempotency key of a job that a workflow has enqueued."""
 
 
+def is_limited(kind: str, limits: Iterable[LimitSpec]) -> bool:
+    """Whether any limit names a kind, for whichever scope or group.
+
+    A lease prefetches nothing while it matches a ready job of such a kind, even one that its limit holds back. That job
+    would otherwise wait for the prefetched ones, whatever its priority. Once it has run, so would its outcome, which
+    frees the limit's slot for the next.
+    """
+    return any(matches_kind(kind, limit.kinds) for limit in limits)
+
+
 def may_prefetch(job: RecordFields, kinds: Kinds, config: QueueConfig) -> bool:
-    """Whether a ready job loses nothing by an early lease. No job qualifies while the queue has a limit."""
+    """Whether a ready job loses nothing by an early lease. See also `is_limited`."""
     return (
         config.fairness != "fair"
         and not config.max_crashes

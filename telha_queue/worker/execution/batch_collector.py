@@ -103,16 +103,18 @@ class BatchCollector:
         return max(min([wait_secs, *(batch.due_at - now for batch in self._open.values())]), 0)
 
     def admit(self, share: Share, jobs: Sequence[RunningJob]) -> None:
-        """Like `collect`, and lease more jobs for the batches that it opens."""
+        """Like `collect`, but start the other jobs, and lease more for the batches that it opens."""
         earlier = list(self._open.values())
-        self.collect(share, jobs)
+        if others := self.collect(share, jobs):
+            self._start(others)
         for batch in [batch for batch in self._open.values() if batch not in earlier]:
             self._top_up(batch)
 
-    def collect(self, share: Share, jobs: Sequence[RunningJob]) -> None:
-        """Start or collect jobs that were leased for a share's free slots, without calling the queue.
+    def collect(self, share: Share, jobs: Sequence[RunningJob]) -> list[RunningJob]:
+        """Give slots to jobs that were leased for them, and start the full batches, without calling the queue.
 
-        Until the worker stops, a new batch always gets a slot, because shares with batch tasks do not prefetch.
+        Returns the jobs of other tasks, which the caller must start. Until the worker stops, a new batch always gets a
+        slot, because shares with batch tasks have no backlog.
         """
         holders: list[RunningJob] = []
         full: list[RunningBatch] = []
@@ -131,10 +133,9 @@ class BatchCollector:
                 full.append(batches.pop(kind))
         admitted = self._slots.add(share, holders)
         self._open = batches
-        if ready := [job for job in admitted if type(job) is not RunningBatch]:
-            self._start(ready)
         for batch in full:
             self._start_unless_stopping(batch)
+        return [job for job in admitted if type(job) is not RunningBatch]
 
     def top_up(self) -> bool:
         """Lease more jobs for each open batch, and start those that are full or due. Returns whether any was leased."""

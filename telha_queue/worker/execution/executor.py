@@ -379,6 +379,7 @@ class Executor:
         """Record that a handler has returned. No other thread acts on it before `_continue` or `_on_idle`."""
         if type(holder) is RunningBatch:
             holder.advance(Phase.FINISHING)
+            self._slots.pause_hand_over()
             for job, outcome in zip(holder.jobs, outcomes, strict=True):
                 self._submit_outcome(job, outcome)
                 del self._batch_of[job]

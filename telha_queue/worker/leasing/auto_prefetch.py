@@ -25,6 +25,8 @@ MAX_HELD_JOBS = 240
 """A crash uses an attempt of each."""
 HOLD_SECS = 0.25
 """A job that has not started by then is released. If its lease call took longer, it gets less time."""
+_MAX_SKIPPED_REFILLS = 31
+"""After refusals in a row, up to this many refills do not ask for jobs to hold. Asking slows a call to PostgreSQL."""
 _TICK_SECS = 0.025
 _MAX_STALL = 0.6
 """The most time that the rate leaves out. On a slow queue, this keeps a write to about 125 ms, so it is not overdue."""
@@ -54,6 +56,7 @@ class AutoPrefetch:
         self._counted_since = self._held_at = time.monotonic()
         self._counted_jobs = 0
         self._jobs_per_sec = self._stalled_secs = 0.0
+        self._refills_to_skip = self._next_skip = 0
         self._lock = threading.Lock()
         self._is_watching = False
 
@@ -66,6 +69,10 @@ class AutoPrefetch:
         """Count the time that the average slot has waited for a refill. Held jobs run without such waits."""
         self._stalled_secs += secs
 
+    def note_refusal(self) -> None:
+        """Record that a refill got a job for every slot, but none of those that it asked to hold."""
+        self._refills_to_skip, self._next_skip = self._next_skip, min(2 * self._next_skip + 1, _MAX_SKIPPED_REFILLS)
+
     def arguments(self, n: int) -> dict[str, Any]:
         """Return the further arguments of `Queue.finish_many` for a refill of `n` slots."""
         count = min(int(self._measure_rate() * WORK_SECS), MAX_HELD_JOBS, MAX_BATCH_JOBS - n)
@@ -73,10 +80,14 @@ class AutoPrefetch:
             count -= count % n  # slots that are freed together then run out of jobs together
         if self._short_jobs < MIN_SHORT_JOBS or not (count and self._kinds and self._slots.may_hold):
             return {}
+        if self._refills_to_skip:
+            self._refills_to_skip -= 1
+            return {}
         return {"prefetch": count, "prefetch_bytes": MAX_HELD_BYTES, "prefetch_kinds": self._kinds}
 
     def hold(self, jobs: Sequence[RunningJob], requested_at: float) -> None:
         """Keep leased jobs for the next free slots, or release them if no thread can watch them."""
+        self._next_skip = 0
         with self._lock:
             try:
                 if not self._is_watching:
@@ -120,6 +131,8 @@ class AutoPrefetch:
 
 def _may_hold(task: AnyTask) -> bool:
     limits = task.limits
-    if task.kind in CONTROL_KINDS or task.recurrence or limits.is_workflow or limits.is_process or limits.concurrency:
+    if task.kind in CONTROL_KINDS or task.recurrence:
+        return False
+    if limits.is_workflow or limits.is_process or limits.concurrency or limits.batch:
         return False
     return limits.default_max_attempts is None or limits.default_max_attempts >= MIN_PREFETCH_ATTEMPTS

@@ -186,11 +186,11 @@ class Refills:
 
     def _admit_refill(self, refill: Refill, jobs: Sequence[RunningJob]) -> None:
         """Start the first `n` jobs. The others are held before that, so that no finished job misses them."""
-        if self._batches is not None:  # such a worker holds no jobs
-            self._batches.collect(refill.share, jobs)
-            return
         n = refill.arguments["n"]
-        started = self._slots.add(refill.share, jobs[:n])
+        admit = self._slots.add if self._batches is None else self._batches.collect
+        started = admit(refill.share, jobs[:n])
+        if self._prefetch is not None and "prefetch" in refill.arguments and len(jobs) == n:
+            self._prefetch.note_refusal()
         if self._prefetch is not None and len(jobs) > n:
             self._prefetch.hold(jobs[n:], refill.started_at)
             started += self._slots.hand_over()

@@ -57,6 +57,8 @@ DECLARE
     v_has_lanes boolean;
     v_dead_reads bigint;
     v_prefetches boolean := p_prefetch.jobs IS NOT NULL AND NOT v_is_scheduled;
+    v_prefetched_kinds bytea[];
+    v_has_limits boolean;
 BEGIN
     IF p_n = 0 AND NOT v_prefetches THEN
         RETURN;
@@ -84,14 +86,12 @@ BEGIN
             SELECT true FROM {schema}.job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
             ORDER BY not_before LIMIT 1
         ),
-        EXISTS (SELECT FROM {schema}.pause), v_prefetches AND limited_kinds IS NULL AND NOT bounds_backlog
-    INTO v_floor, v_changes_kept, v_limited_kinds, v_is_repeat, v_has_due, v_has_pauses, v_prefetches
+        EXISTS (SELECT FROM {schema}.pause), limited_kinds IS NOT NULL OR bounds_backlog
+    INTO v_floor, v_changes_kept, v_limited_kinds, v_is_repeat, v_has_due, v_has_pauses, v_has_limits
     FROM {schema}.meta;
 
     IF v_is_repeat THEN
         RETURN QUERY SELECT * FROM {schema}.repeat_claim_v1(p_call, p_version);
-        RETURN;
-    ELSIF p_n = 0 AND NOT v_prefetches THEN
         RETURN;
     END IF;
     IF v_has_pauses THEN
@@ -178,6 +178,11 @@ BEGIN
         RETURN;
     END IF;
 
+    v_prefetched_kinds := p_kinds;
+    IF v_prefetches AND v_has_limits THEN
+        v_prefetched_kinds := {schema}.unlimited_kinds_v1(p_scope, p_kinds, p_now, v_skips_scopes, v_bound.spans);
+        v_prefetches := v_prefetched_kinds IS NOT NULL;
+    END IF;
     IF v_may_be_limited THEN
         SELECT coalesce(array_agg(kind) FILTER (WHERE width_bucket(kind, v_limited_kinds) % 2 = 1), '{}'),
             coalesce(array_agg(kind) FILTER (WHERE width_bucket(kind, v_limited_kinds) % 2 = 0), '{}')
@@ -221,10 +226,10 @@ BEGIN
             v_rows := {schema}.lock_ready_v1(p_scope, p_kinds, '', p_n, p_max_bytes, p_now, v_skips_scopes);
         END IF;
     END IF;
-    IF v_prefetches AND cardinality(v_rows) = p_n THEN
+    IF v_prefetches AND NOT p_is_limited AND cardinality(v_rows) = p_n THEN
         v_rows := v_rows || {schema}.lock_plain_v1(
-            p_scope, p_kinds, coalesce((SELECT place FROM {schema}.job WHERE ctid = v_rows[p_n]), v_after), p_now,
-            v_skips_scopes, p_prefetch, v_bound.spans
+            p_scope, v_prefetched_kinds, coalesce((SELECT place FROM {schema}.job WHERE ctid = v_rows[p_n]), v_after),
+            p_now, v_skips_scopes, p_prefetch, v_bound.spans
         );
     END IF;
     v_count := cardinality(v_rows);

@@ -4,6 +4,24 @@
 -- own, or 1 if that depends on the queue's default. The mark is kept in `stamp_floor`, which has no other use without
 -- a `stamp_worker`. Earlier releases set no mark, and an update by any release clears it.
 
+-- Returns those of p_kinds that no limit names, or NULL if a limited one has a ready job.
+-- Requires the settings of claim_v2.
+CREATE OR REPLACE FUNCTION {schema}.unlimited_kinds_v1(
+    p_scope bytea, p_kinds bytea[], p_now bigint, p_skips_scopes boolean, p_spans {schema}.span_v1[]
+) RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_limited CONSTANT bytea[] := ARRAY(
+        SELECT DISTINCT kind FROM {schema}.job_limit, unnest(p_kinds) kind WHERE width_bucket(kind, kind_bounds) % 2 = 1
+    );
+BEGIN
+    IF cardinality(v_limited) = 0 THEN
+        RETURN p_kinds;
+    ELSIF cardinality({schema}.candidates_v2(p_scope, v_limited, '', 1, p_now, p_skips_scopes, p_spans)) > 0 THEN
+        RETURN NULL;
+    END IF;
+    RETURN ARRAY(SELECT kind FROM unnest(p_kinds) kind WHERE kind <> ALL (v_limited));
+END $$;
+
 -- Locks the plain jobs that follow p_after, up to the first other job. Requires the settings of claim_v2.
 CREATE OR REPLACE FUNCTION {schema}.lock_plain_v1(
     p_scope bytea, p_kinds bytea[], p_after bytea, p_now bigint, p_skips_scopes boolean, p_room {schema}.prefetch_v1,

@@ -130,8 +130,9 @@ BEGIN
     END IF;
 END $$;
 
--- Applies everything and returns 1, or 2 under limits, as does a call that is sent again. Otherwise it applies
--- nothing, and returns 0 if a version or key has changed, or -1 if the new jobs may exceed a `waiting` limit.
+-- Applies everything and returns 1, or 2 if one of its jobs is of a limited kind. A call that is sent again returns 2
+-- if any kind is limited. Otherwise it applies nothing, and returns 0 if a version or key has changed, or -1 if the
+-- new jobs may exceed a `waiting` limit.
 -- An empty array is passed as NULL.
 --
 -- The settings keep a plan that was made for an empty table efficient once the table has grown.
@@ -157,6 +158,7 @@ CREATE OR REPLACE FUNCTION {schema}.write_v1(
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
 DECLARE
     v_is_current boolean := true;
+    v_is_limited boolean := false;
     v_meta {schema}.meta;
     v_jobs {schema}.job_v1[] := p_updated || p_inserted;
     w {schema}.job_v1 := v_jobs[1];
@@ -247,6 +249,9 @@ BEGIN
     END IF;
 
     IF v_meta.limited_kinds IS NOT NULL THEN
+        v_is_limited := EXISTS (SELECT FROM unnest(v_jobs) WHERE width_bucket(kind, v_meta.limited_kinds) % 2 = 1);
+    END IF;
+    IF v_is_limited THEN
         INSERT INTO {schema}.lane_update_v2
         SELECT DISTINCT ON (1, 2, 3, {schema}.priority_of_v1(place))
             scope, kind, job_group, CASE WHEN ready THEN place END AS ready_place
@@ -260,7 +265,7 @@ BEGIN
         SELECT scope, id, kind, state, moved_at, convert_from(transition, 'UTF8') FROM unnest(v_jobs)
         WHERE p_derives_changes AND transition <> 'extended';
     END IF;
-    RETURN 1 + num_nonnulls(v_meta.limited_kinds);
+    RETURN 1 + v_is_limited::integer;
 END $$;
 
 -- This function and the next take and return the result of write_v1, and act on the jobs that it wrote. The version

@@ -1,0 +1,1 @@
+-- Only functions change: a limit no longer slows the kinds that it does not name.
