@@ -158,6 +158,10 @@ postgresql: .venv/.made
 peer-servers:
 	@bench/peers/servers.sh
 
+build/node-peers/node_modules/graphile-worker:
+	@$(SYSTEM) $(TELHA_ROCKSDB) npm
+	@npm install --prefix build/node-peers --no-audit --no-fund --loglevel=error graphile-worker@0.17.3 >/dev/null
+
 .venv/.bench: .venv/.installed
 	@$(INSTALL) ".[bench]"
 	@$(PACKAGES) >$@
@@ -169,7 +173,7 @@ bytecode: .venv/.made
 
 # These targets share one recipe. Each lists its own prerequisites below, in the order in which they must run.
 BENCHMARKS := $(addprefix bench-,trees peers tasks batching features workflows output reaction postgres fleet web celery \
-	limits dashboard options)
+	graphile limits dashboard options)
 .PHONY: $(BENCHMARKS) bench bench-check bench-pytest
 $(BENCHMARKS):
 	@$(PY) -m bench $(@:bench-%=%) $(ARGS)
@@ -177,6 +181,7 @@ $(BENCHMARKS):
 bench-peers: rocksdb build .venv/.peers postgresql peer-servers ## Compare `Queue` with other queues (8 minutes): make bench-peers [ARGS=--smoke]
 bench-tasks: rocksdb build ## Measure a worker's overhead and memory (4 minutes): make bench-tasks [ARGS=--smoke]
 bench-batching: rocksdb build .venv/.peers postgresql peer-servers ## Compare with other task queues (20 minutes): make bench-batching [ARGS=--quick]
+bench-graphile: build .venv/.peers postgresql build/node-peers/node_modules/graphile-worker ## Compare with Graphile Worker (2 minutes): make bench-graphile [ARGS=--quick]
 bench-features: rocksdb build postgresql ## Measure what each feature costs on each engine (11 minutes): make bench-features [ARGS=--quick]
 bench-workflows: rocksdb build .venv/.peers postgresql ## Compare workflows with four other engines (18 minutes): make bench-workflows [ARGS=--quick]
 bench-output: rocksdb build postgresql ## Benchmark live output on both engines (1 minute): make bench-output [ARGS=--quick]

@@ -9,8 +9,8 @@ import sys
 from bench.programs import interpreter, use_installed_package
 
 NAMES = (
-    *("batching", "celery", "counts", "dashboard", "embedded", "features", "fleet", "limits", "options", "output"),
-    *("peers", "postgres", "reaction", "render", "soak", "tasks", "trees", "web", "workflows"),
+    *("batching", "celery", "counts", "dashboard", "embedded", "features", "fleet", "graphile", "limits"),
+    *("options", "output", "peers", "postgres", "reaction", "render", "soak", "tasks", "trees", "web", "workflows"),
 )
 
 

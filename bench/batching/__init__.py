@@ -1,10 +1,13 @@
 """A default `App` against other task queues. bench/results/batching.md describes the method."""
 
+from pathlib import Path
 from typing import NamedTuple
 
 LIMIT_SECS = 60
 ASYNC_CONCURRENCY = 500
 """Slots per process for a handler that sleeps."""
+NODE_MODULES = Path(__file__).resolve().parents[2] / "build" / "node-peers" / "node_modules"
+"""`make bench-graphile` installs Graphile Worker there."""
 SINGLE, BULK, DRAIN = "single enqueue", "bulk enqueue", "drain"
 DELAYS = ("p50", "p99")
 """These figures are in microseconds, and the others in tasks per second."""

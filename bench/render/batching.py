@@ -39,6 +39,15 @@ def memory(results: Data) -> list[str]:
     ]
 
 
+def graphile(results: Data) -> list[str]:
+    if not (part := results.get("graphile")):
+        return ["No results have been published."]
+    return [
+        text.table(["small tasks per second", *COLUMNS], [DRAIN, *against_fastest(part, DRAIN)]),
+        f"Measured at {text.conditions(part['run'])}.",
+    ]
+
+
 def against_fastest(results: Data, label: str) -> list[str]:
     """Return a row's cells for COLUMNS. A ratio above 1 favors telha-queue."""
     figures = medians(results, label)

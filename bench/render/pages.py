@@ -36,7 +36,6 @@ def _sections() -> dict[Path, dict[str, list[str]]]:
     results = {
         **{name: measurements.tables(name) for name in ("web", "postgres", "embedded")},
         "celery": measurements.celery(),
-        "batching": batching.memory(read("batching")),
         "fleet": workers.fleet(read("fleet")),
         "reaction": workers.reaction(read("reaction")),
     }
@@ -51,6 +50,10 @@ def _sections() -> dict[Path, dict[str, list[str]]]:
         },
         published.RESULTS / "peers.md": {"embedded": peers.embedded(embedded), "processes": peers.processes(processes)},
         **{published.RESULTS / f"{name}.md": {"results": blocks} for name, blocks in results.items()},
+        published.RESULTS / "batching.md": {
+            "results": batching.memory(read("batching")),
+            "graphile": batching.graphile(read("batching")),
+        },
         published.RESULTS / "workflows.md": {
             "results": workflows.tables(read("workflows")),
             "delays": workflows.delay_tables(read("workflows")["delays"]),

@@ -11,7 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from bench.batching import BULK, WORKLOADS, comparison, corpus, memory, systems
+from bench import graphile
+from bench.batching import BULK, DRAIN, WORKLOADS, comparison, corpus, memory, systems
 from bench.ledger import Ledger
 from bench.load import Options
 from bench.peers.protocol import PeerFailed
@@ -34,6 +35,12 @@ def test_system_runs_every_task(case, name, request, require_redis):
     postgres = request.getfixturevalue("postgres") if case.store == systems.POSTGRES else None
     figures = systems.measure(system, case, 20, OPTIONS, python or sys.executable, postgres)
     assert all(figures[each] > 0 for each in WORKLOADS[case.workload].figures if each != BULK or not system.is_peer)
+
+
+@pytest.mark.skipif(not graphile.PACKAGE.exists(), reason="make bench-graphile installs Graphile Worker")
+def test_graphile_runs_every_task(postgres):
+    system = graphile.QUEUES[graphile.GRAPHILE]
+    assert systems.measure(system, graphile.CASE, 20, OPTIONS, postgres=postgres)[DRAIN] > 0
 
 
 @pytest.mark.quick

@@ -120,6 +120,16 @@ def test_batching_results_are_rendered_against_the_fastest_peer(results):
     assert [6000 * width / widths[0] for width in widths] == pytest.approx(4 * [6000, 1000, 500, 100], abs=1)
 
 
+def test_graphile_is_rendered_beside_the_other_results(results):
+    before = published.README.read_text()
+    rates = {batching.OURS[0]: [900, 1, 1000], batching.OURS[1]: [500], "Graphile Worker": [1000]}
+    report.publish("batching", {"graphile": {"figures": {"drain": rates}, "run": RUN}})
+    assert "| 900 (0.90x), level | 500 (0.50x), **slower** | 1,000 (Graphile Worker) |" in words(
+        results / "batching.md"
+    )
+    assert published.README.read_text() == before
+
+
 def test_feature_costs_are_ratios_of_medians(results):
     rates = {
         "directory": {"plain": [1000, 9000, 2000], "gather": [300, 1, 400], "production": [700, 1, 800]},
