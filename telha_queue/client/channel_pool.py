@@ -23,6 +23,8 @@ _REFUSAL_SECS = 1
 """How long calls avoid a socket that refused a connection."""
 _RESEND_PAUSE_US = 50_000
 _OUTCOME_UNKNOWN = "the server restarted; whether the call ran is unknown"
+_WRITES = {name: method.writes for name, method in METHODS.items()} | {"finished_among": False}
+"""Whether each call that may use the socket writes. The service adds the last one to the engine's methods."""
 
 
 class _NotSent(Exception):
@@ -48,7 +50,7 @@ class ChannelPool(PoolBase):
         if not self._idle and not self._may_connect():
             return NOT_SENT
         try:
-            return self.call(method, args, METHODS[method].writes, self._source)
+            return self.call(method, args, _WRITES[method], self._source)
         except (_NotSent, PayloadTooLarge):  # the limit is defined for the RPC's encoding, which may be smaller
             return NOT_SENT
         except TimeoutError:

@@ -41,10 +41,10 @@ from telha_queue.engines.interface import (
     TransactionResult,
     Weights,
 )
-from telha_queue.errors import InvalidType, JobError, JobNotFound, NotEnded, UnsupportedByEngine
+from telha_queue.errors import InvalidType, JobError, JobNotFound, NotEnded, PayloadTooLarge, UnsupportedByEngine
 from telha_queue.facade import arguments as check
 from telha_queue.facade.tickets import TICKET_BITS
-from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, LeaseStatus, ReapReport, position_at
+from telha_queue.job import ID_BYTES, KEY_BYTES, DeadJob, JobRecord, JobState, LeaseStatus, ReapReport, position_at
 from telha_queue.model.fences import is_fence
 from telha_queue.model.transitions import COMMAND_FIELDS, Command, Operation
 from telha_queue.queue import Queue
@@ -60,10 +60,10 @@ from telha_queue.reports import (
     SnapshotReport,
     WorkerInfo,
 )
-from telha_queue.scope import Scope, scope_as_stored
+from telha_queue.scope import SCOPE_BYTES, Scope, scope_as_stored
 from telha_queue.transaction import recorded_unique
 from telha_queue.wire import messages
-from telha_queue.wire.features import ERASE_FEATURE, OUTCOMES_FEATURE, PROGRESS_FEATURE
+from telha_queue.wire.features import ERASE_FEATURE, OUTCOMES_FEATURE, PROGRESS_FEATURE, RESULTS_FEATURE
 from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, records_of
 from telha_queue.wire.limits import limit_message, limit_of, number_fields, override_of, usages_of
 from telha_queue.wire.settings import configure_request, settings_of
@@ -323,6 +323,23 @@ class ServerEngine(Engine):
 
     def find(self, job_id: bytes) -> JobRecord:
         return self._job("Get", messages.JobId(job_id=job_id))
+
+    def finished_among(self, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
+        if RESULTS_FEATURE in self.transport.greeting.features:
+            # gRPC reconnects to a server of the previous release silently, and a server may have a low size limit.
+            with suppress(UnsupportedByEngine, PayloadTooLarge):
+                return self._read_finished(keys)
+        return super().finished_among(keys)
+
+    def _read_finished(self, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
+        wanted = [*map(_identity, keys)]
+        jobs = [messages.JobId(scope=_scope_message(scope), job_id=job_id) for scope, job_id in wanted]
+        reply = self.transport.call("FinishedAmong", messages.FinishedAmongRequest(jobs=jobs))
+        found: dict[tuple[bytes, bytes], JobRecord | None] = {
+            (each.scope.key, each.job_id): None for each in reply.unreadable
+        }
+        found.update((_identity(job.key), job) for job in self.jobs_of(reply.jobs))
+        return {index: found[each] for index, each in enumerate(wanted) if each in found}
 
     def load_payload(self, job_id: bytes) -> bytes:
         """Fetch a payload that was not sent with its job."""
@@ -710,6 +727,11 @@ def scope_of_job(queue: Queue, job_id: UUID) -> Scope:
     if not isinstance(engine, ServerEngine):
         raise InvalidType("scope_of_job requires a queue returned by telha_queue.connect")
     return scope_of(engine.transport.call("ScopeOfJob", messages.JobId(job_id=check.uuid_bytes(job_id))))
+
+
+def _identity(key: bytes) -> tuple[bytes, bytes]:
+    """Return the parts of a job's key that never change: its scope and its id."""
+    return key[:SCOPE_BYTES], key[-ID_BYTES:]
 
 
 def _counts_request(scope: bytes | None, kinds: Kinds = None) -> Any:

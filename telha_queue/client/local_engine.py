@@ -84,6 +84,10 @@ class LocalEngine(ServerEngine):
     _lease_next: Callable[..., JobRecord | None] = _forwarded("lease_next")
     _complete_and_lease: Callable[..., JobRecord | None] = _forwarded("complete_and_lease")
 
+    def finished_among(self, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
+        found = self._call("finished_among", (keys,))
+        return super().finished_among(keys) if found is NOT_SENT else dict(found)
+
     def update(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
         job: Any = self._call(*update_call(token, command, 0)) if command.operation in _FREQUENT else NOT_SENT
         return super().update(token, command, now_us) if job is NOT_SENT else cast(JobRecord, job)

@@ -110,7 +110,7 @@ class Capabilities(NamedTuple):
     has_database: bool = False
     """The engine is a `PostgresEngine`, with `database` and its other members."""
     reads_finished: bool = False
-    """`finished_among` is one call, so that a thread can serve many waits for results. See `ANY_JOB`."""
+    """`finished_among` is cheap enough to poll, and one wait can cover all jobs. See `ANY_JOB`."""
 
 
 class FailureInfo(NamedTuple):

@@ -38,7 +38,7 @@ from telha_queue.facade.hints import HintedPauses
 from telha_queue.facade.limit_arguments import limit_name, page_key, throttle_us
 from telha_queue.facade.operations import OPERATIONS, Check, Operations
 from telha_queue.facade.wakeup_queue import WakeupQueue, always_connected
-from telha_queue.job import Exact, Failure, JobRecord, JobSpec, KindArgument, Lease
+from telha_queue.job import ID_BYTES, KEY_BYTES, Exact, Failure, JobRecord, JobSpec, KindArgument, Lease
 from telha_queue.limits import Limit, LimitOverride, LimitUsage, WaitReason
 from telha_queue.model import postponed_rows
 from telha_queue.model.repeats import Counted, limiting_repeats
@@ -62,6 +62,7 @@ from telha_queue.transaction import Transaction
 
 # Inside Session, the `list` operation shadows the builtin.
 Jobs = list[JobRecord]
+JobIds = list[tuple[Scope, UUID]]
 Scopes = list[Scope]
 Pauses = list[Pause]
 Limits = list[Limit]
@@ -471,6 +472,21 @@ class Session(Operations):
         """Return the leases whose worker id ends with `holder`. None requires all scopes."""
         self.principal.check(Permission.READ, scope)
         return self._target._engine.held_leases(None if scope is None else scope.key, worker(holder))
+
+    def finished_among(self, jobs: JobIds) -> tuple[Jobs, JobIds]:
+        """Return the finished jobs, each once, and those that are missing, corrupt or inaccessible.
+
+        An inaccessible job does not fail the call, because the others may belong to other waiters of the client.
+        """
+        self.principal.require(Permission.READ)
+        accessible: JobIds = []
+        unreadable: JobIds = []
+        for scope, job_id in dict.fromkeys(jobs):
+            (accessible if self.principal.can_access(scope) else unreadable).append((scope, job_id))
+        keys = [scope.key.ljust(KEY_BYTES - ID_BYTES, b"\0") + job_id.bytes for scope, job_id in accessible]
+        found = self._target._engine.finished_among(keys)
+        unreadable += [accessible[index] for index, job in found.items() if job is None]
+        return [job for job in found.values() if job is not None], unreadable
 
     @contextmanager
     def transaction(self) -> Iterator[SessionTransaction]:

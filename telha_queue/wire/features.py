@@ -6,6 +6,8 @@ ERASE_FEATURE = "erase"
 """The Erase call, likewise."""
 PROGRESS_FEATURE = "progress"
 """`Change.progress` in a transaction, likewise."""
+RESULTS_FEATURE = "results"
+"""The FinishedAmong call, likewise."""
 FEATURES = (
     # Every supported server has these, but clients of 0.7.0 check for them.
     *("limits", "search", "text", "workers", "keys", "purge_completed", "finish", "settings", "fence", "metering"),
@@ -13,4 +15,5 @@ FEATURES = (
     OUTCOMES_FEATURE,
     ERASE_FEATURE,
     PROGRESS_FEATURE,
+    RESULTS_FEATURE,
 )

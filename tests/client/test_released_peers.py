@@ -11,6 +11,7 @@ import pytest
 from telha_queue import JobSpec, Unique, connect, connect_async
 from telha_queue.config import MAX_CHECKED_LEASES
 from telha_queue.errors import UnsupportedByEngine
+from telha_queue.wire.features import RESULTS_FEATURE
 from tests.async_adapter import BlockingProxy, call_and_await, in_loop
 from tests.client import release_peer
 from tests.client.release_peer import ACME, exercise, open_client, serving
@@ -91,6 +92,17 @@ def test_released_server_refuses_only_the_new_calls(tmpfs_path, new_client):
         with pytest.raises(UnsupportedByEngine, match=r"erase.*(upgrade|restart) it"):
             queue.erase(ACME)
         assert queue.complete(queue.lease_next(ACME, worker_id="w")).job_id == job.job_id
+
+
+@pytest.mark.parametrize("transport", ["shared socket", "grpc"])
+@pytest.mark.parametrize("is_stale", [False, True], ids=["greeted", "rolled back"])
+def test_released_server_reports_finished_jobs(tmpfs_path, transport, is_stale):
+    with released_server(tmpfs_path) as endpoint, open_client(transport, tmpfs_path, *endpoint) as queue:
+        jobs = queue.enqueue_many(ACME, [JobSpec("x")] * 2)
+        done = queue.complete(queue.lease_next(ACME, worker_id="w"))
+        if is_stale:
+            queue._engine.transport.greeting.features.append(RESULTS_FEATURE)
+        assert queue._engine.finished_among([job.key for job in jobs]) == {0: done}
 
 
 def test_this_release_serves_a_released_client(current):

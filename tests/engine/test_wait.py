@@ -13,7 +13,7 @@ from wait_spy import LONG_SECS, SOON_SECS, WaitSpy, assert_interruptible
 from telha_queue.errors import JobNotFound, NotEnded, StoreClosed
 from telha_queue.job import JobSpec, JobState
 from telha_queue.queue import Queue
-from telha_queue.scope import Scope
+from telha_queue.scope import SCOPE_BYTES, Scope
 
 pytestmark = pytest.mark.quick
 
@@ -89,6 +89,14 @@ def test_wait_returns_dead_job_with_reason(queue, lease):
     queue.fail(lease, "boom")
     job = queue.wait(ACME, lease.job_id, 0)
     assert (job.state, job.dead_reason, job.last_error) == (JobState.DEAD, "attempts", "boom")
+
+
+def test_finished_among_reports_finished_and_missing_jobs_by_index(queue, lease):
+    done, pending = queue.complete(lease, result=b"vector"), queue.enqueue(ACME, "embed")
+    in_another_scope = [Scope.named("other").key + job.key[SCOPE_BYTES:] for job in (done, pending)]
+    keys = [pending.key, lease.key, *in_another_scope]
+    assert queue._engine.finished_among(keys) == {1: done, 2: None, 3: None}
+    assert queue._engine.finished_among([lease.key] * 2)[1].result == b"vector"
 
 
 def test_late_completion_wakes_waiter(queue, clock, start_waiter):

@@ -21,7 +21,7 @@ pytestmark = pytest.mark.quick
 
 DISPATCHER_RPCS = {"Greet", "LeaseStream"}
 UNDECLARED_RPCS = {"Transact", "DataGet", "DataScan", "Payload", "Result", "ScopeOfJob", "Health", "ListFiltered"}
-UNDECLARED_RPCS |= {"Diagnose", "HeldLeases"}
+UNDECLARED_RPCS |= {"Diagnose", "HeldLeases", "FinishedAmong"}
 """RPCs that correspond to no single `Queue` method."""
 SECOND_NAMES = {name for name in CALLS if name.endswith(METERED)}
 DERIVED = {name: op.rpc for name, op in OPERATIONS.items() if op.rpc and op.rpc not in handlers._CUSTOM_HANDLERS}

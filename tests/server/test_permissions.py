@@ -237,6 +237,7 @@ ROWS: dict[str, Row] = {
     "get": Row(READ, lambda s, j: s.get(ACME, j.dead.job_id), True),
     "find": Row(READ, lambda s, j: s.find(j.dead.job_id), True, "id"),
     "wait": Row(READ, lambda s, j: s.wait(ACME, j.done.job_id, 0), True),
+    "finished_among": Row(READ, lambda s, j: s.finished_among([(ACME, j.done.job_id)])[0], True, "own"),
     "list": Row(READ, lambda s, j: s.list(ACME), True),
     "search": Row(READ, lambda s, j: s.search(JobFilter(ACME)), True),
     "get_by_idempotency_keys": Row(READ, lambda s, j: s.get_by_idempotency_keys(ACME, ["done"]), True),

@@ -23,15 +23,17 @@ from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
 from telha_queue.engines.postgres.scope_names import STORE_NAME
 from telha_queue.engines.postgres.working_set import DATA_ROW
 from telha_queue.errors import CorruptRecord, JobError, JobNotFound, PermissionDenied
-from telha_queue.job import FINISHED_STATES, ID_BYTES, JobRecord, JobState, id_range, position_at
+from telha_queue.job import FINISHED_STATES, ID_BYTES, KEY_BYTES, JobRecord, JobState, id_range, position_at
 from telha_queue.scope import SCOPE_BYTES, Scope, scope_as_stored, warn_if_lookalike
 
 _AFTER_ALL_PLACES = b"\xff" * 26
 _BY_ID = f"SELECT {ROW_COLUMNS} FROM {{schema}}.job WHERE id = $1 AND scope = coalesce($2, scope)"
 _FINISHED_AMONG = f"""
-    SELECT n - 1, job.* FROM unnest($1::bytea[]) WITH ORDINALITY AS wanted (job_id, n) LEFT JOIN LATERAL (
-        SELECT state AS stage, {ROW_COLUMNS} FROM {{schema}}.job WHERE id = job_id LIMIT 1
+    SELECT n - 1, job.* FROM unnest($1::bytea[]) WITH ORDINALITY AS wanted (job_key, n) LEFT JOIN LATERAL (
+        SELECT state AS stage, {ROW_COLUMNS} FROM {{schema}}.job
+        WHERE id = substr(job_key, {KEY_BYTES - ID_BYTES + 1}) AND position(scope IN job_key) = 1 LIMIT 1
     ) job ON true WHERE stage IS NULL OR stage >= 2"""
+"""No index can serve this test of the scope, so the planner must use the id."""
 _DEPENDENTS = f"""
     SELECT dependent, job.* FROM {{schema}}.link,
         LATERAL (SELECT {ROW_COLUMNS} FROM {{schema}}.job WHERE id = dependent LIMIT 1) job
@@ -83,7 +85,7 @@ class Reads(EngineBase):
 
     def finished_among(self, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
         """See `Engine.finished_among`."""
-        rows = self.database.read(_FINISHED_AMONG, ([key[-ID_BYTES:] for key in keys],), prepare=True)
+        rows = self.database.read(_FINISHED_AMONG, ([*keys],), prepare=True)
         return {row[0]: row[1] and next(self._intact_jobs([row[2:]]), None) for row in rows}
 
     def list(

@@ -12,6 +12,7 @@ from typing import Any
 from telha_queue._internal.retry_period import Unanswered
 from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.errors import InvalidArgument, JobError, NotEnded, StorageError, TooBusy
+from telha_queue.facade.arguments import bounded_list
 from telha_queue.facade.operations import OPERATIONS
 from telha_queue.job import JobRecord, JobState, KindArgument
 from telha_queue.reports import FsckReport, Pause, SnapshotReport
@@ -276,6 +277,15 @@ def _wait(caller: Caller, request: Any) -> Any:
     raise NotEnded(job_id, state=state, waited_secs=wait_secs)
 
 
+def _finished_among(caller: Caller, request: Any) -> Any:
+    wanted = [(scope_of(each.scope), job_id_of(each.job_id)) for each in bounded_list("jobs", request.jobs)]
+    finished, unreadable = caller.session.finished_among(wanted)
+    reply = messages.FinishedJobs(jobs=jobs_message(finished, caller.as_rows))
+    for scope, job_id in unreadable:
+        reply.unreadable.add(scope=scope_message(scope), job_id=job_id.bytes)
+    return reply
+
+
 def _counts_by_kind(caller: Caller, request: Any) -> Any:
     (scope,), _ = caller.arguments(request, "scope")
     reply = messages.KindCounts()
@@ -382,6 +392,7 @@ _CUSTOM_HANDLERS: dict[str, Handler] = {
     "WhyWaiting": _why_waiting,
     "AnnounceWorker": _announce_worker,
     "Wait": _wait,
+    "FinishedAmong": _finished_among,
     "CountsByKind": _counts_by_kind,
     "KnownScope": _known_scope,
     "ScopeOfJob": _scope_of_job,
