@@ -330,7 +330,7 @@ class Slots:
             free = [share.free for share in self._backlogs]
             self._free_locked(self._take_finished_locked())
             freed = [share for share, count in zip(self._backlogs, free, strict=True) if share.free > count]
-            return freed[0] if freed else None, len(freed) > 1 or bool(self._limits)
+            return freed[0] if freed else None, len(freed) > 1 or bool(self._limits and self._permits.lanes)
 
     def release(self, job: RunningJob) -> list[RunningJob] | None:
         """Free the slot of a job that is hung or never started. Returns the prefetched jobs that take it over.

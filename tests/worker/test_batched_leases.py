@@ -87,6 +87,31 @@ def test_cycle_is_one_call_with_every_feature(queue, start_worker, monkeypatch, 
     assert calls == [(0, 1), (1, 1), (1, 1), (1, 0)]
 
 
+@pytest.mark.quick
+@pytest.mark.parametrize("has_other_task", [False, True])
+def test_kind_at_its_limit_is_refilled_without_a_poll(queue, start_worker, monkeypatch, wait_until, has_other_task):
+    workers, polls_at_start = [], []
+
+    @task("x", concurrency=1)
+    def x(job: Job) -> None:
+        if not polls_at_start:  # until the poller has nothing left to do
+            wait_until(lambda: workers and (workers[0]._poller._is_asleep or not has_other_task))
+            wait_until(lambda: workers[0]._poller._polls_finished)
+        polls_at_start.append(workers[0]._poller._polls_started)
+
+    queue.enqueue_many(ACME, [x.spec()] * 20)
+    calls = record_calls(monkeypatch, queue)
+    monkeypatch.setattr(refills, "_REFILL_WAIT_SECS", 20)
+    monkeypatch.setattr(outcome_writer, "_OVERDUE_SECS", 20)
+    workers.append(start_worker(x, *[task("other")(lambda job: None)] * has_other_task, concurrency=4))
+    wait_until(lambda: len(calls) >= 21)
+    assert calls == [(0, 1), *[(1, 1)] * 19, (1, 0)]
+    assert len(set(polls_at_start)) < 5  # a wait for jobs may end early
+
+    late = x.enqueue(queue, ACME)  # the poller has taken the kind over again
+    assert queue.wait(ACME, late.job_id, 20).state is JobState.COMPLETED
+
+
 @pytest.mark.parametrize("size", [3, 8], ids=["partial", "full"])
 def test_batch_that_a_refill_opens_is_filled_and_started(queue, start_worker, monkeypatch, wait_until, size):
     sizes = []

@@ -1,8 +1,8 @@
 """Decides whether the poller or the writer leases the jobs for a free slot.
 
 A *refill* is a lease within a write of outcomes, for the slots of the jobs that have finished. A share is refilled from
-the time that the poller gets all the jobs that it asks for, until a lease gets fewer. While a batch is open, only the
-poller leases, so that no write delays the batch.
+the time that the poller gets all the jobs that it asks for, until a refill, or a poll for all its kinds, gets fewer.
+While a batch is open, only the poller leases, so that no write delays the batch.
 
 There is no refill with a numeric `prefetch`, or while a batch is being collected. Slots are then freed before the
 write, and only the poller leases. The poller also takes over if a write lasts over 0.25 s, or 5 s on a direct
@@ -79,7 +79,9 @@ class Refills:
         self._open_refills: list[Refill] = []
         """At most one. The thread that removes it releases `_leasing`."""
         self._refillable: set[Share] = set()
-        """The shares whose last lease got all the jobs that it asked for. Only these are refilled."""
+        """The shares that are likely to have a backlog. Only these are refilled."""
+        self._awaited_kinds: dict[Share, Sequence[Exact]] = {}
+        """The kinds that had room but no job at each share's last poll. The poller waits for those."""
 
     def fill(
         self, share: Share, admit: Callable[[Share, Sequence[RunningJob]], None]
@@ -91,10 +93,16 @@ class Refills:
             elif started := self._slots.hand_over():
                 self._start_jobs(started)
             limit, kinds = self._slots.lease_capacity(share)
+            self._awaited_kinds[share] = ()
             if not limit or self._stopping.is_set():
                 return 0, (), 0
             jobs = self._leaser.lease(share, limit, kinds)
-            (self._refillable.add if len(jobs) == limit else self._refillable.discard)(share)
+            if len(jobs) == limit:
+                self._refillable.add(share)
+            else:
+                self._awaited_kinds[share] = kinds
+                if len(kinds) == len(share.kinds):  # otherwise a kind that is at its limit may have a backlog
+                    self._refillable.discard(share)
             admit(share, jobs)
             return limit, kinds, len(jobs)
 
@@ -139,7 +147,7 @@ class Refills:
         return None
 
     def end(self, refill: Refill, records: Sequence[JobRecord]) -> None:
-        """Start the jobs that a refill has leased, and wake the poller if slots remain free."""
+        """Start the jobs that a refill has leased, and wake the poller if it does not wait for the remaining room."""
         if not self._close_refill():
             self._leaser.give_back(records)
             return
@@ -161,7 +169,7 @@ class Refills:
             self._leasing.release()
         if self._has_open_batch:
             self._on_open_batch()
-        elif refill.needs_poll or share.free:
+        elif refill.needs_poll or (share.free and not (is_full and self._is_awaited(share))):
             self._slots.notify()
             self._on_capacity()
 
@@ -176,6 +184,11 @@ class Refills:
     @property
     def _has_open_batch(self) -> bool:
         return self._batches is not None and self._batches.is_collecting
+
+    def _is_awaited(self, share: Share) -> bool:
+        """Whether the poller waits for exactly the kinds that have room, as after a refill of a limited kind."""
+        _, kinds = self._slots.lease_capacity(share)
+        return kinds == self._awaited_kinds.get(share)
 
     def _close_refill(self) -> bool:
         try:
