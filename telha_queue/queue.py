@@ -70,7 +70,7 @@ from telha_queue.facade.batch_sizes import separate_batch_sizes
 from telha_queue.facade.full_limits import separate_limits
 from telha_queue.facade.process_settings import ProcessSettings
 from telha_queue.facade.repeated_keys import Holder, adopt_payloads, read_holder, resolve_conflicts
-from telha_queue.facade.running_jobs import check_enqueue, check_transaction, running
+from telha_queue.facade.running_jobs import check_candidates, check_transaction, running
 from telha_queue.facade.throttling import MayHold, throttle
 from telha_queue.facade.waiting import (
     MAX_TICKET,
@@ -317,7 +317,7 @@ class Queue(QueueBase):
             specs, self._max_payload_bytes, now_us, check.flag("atomic", atomic), exact_now_us=self._exact_now_us
         )
         if running.get() is not None:
-            check_enqueue(self, scope, [job for job in candidates if isinstance(job, NewJob)])
+            check_candidates(self, scope, candidates, atomic=atomic)
         if candidates and key not in self._named_scopes and scope.name is not None:
             self._store_scope_name(key, scope.name)
         while True:
@@ -1507,6 +1507,10 @@ class Queue(QueueBase):
         """Like `transaction`, but it may share a write with concurrent ones."""
         combiner = self._combiner()
         return self.transaction() if combiner is None else combiner.transaction()
+
+    def _run_blocking(self, call: Callable[[], bool], /) -> bool:
+        """Make a call that uses another, blocking queue. `AsyncQueue` replaces this to keep its event loop free."""
+        return call()
 
     def _combiner(self) -> Any:
         """Return the `Combiner` for transactions, if there is one and `transaction` is not overridden."""

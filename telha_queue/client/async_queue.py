@@ -12,7 +12,7 @@ from functools import wraps
 from typing import Any, Concatenate, Generic, NoReturn, ParamSpec, Self, TypeVar
 
 from telha_queue._internal.process import unwatch
-from telha_queue.client.greenlets import Condition, run, wait
+from telha_queue.client.greenlets import Condition, in_greenlet, run, wait
 from telha_queue.config import QueueConfig
 from telha_queue.data import Data
 from telha_queue.errors import InvalidArgument, InvalidType
@@ -78,6 +78,10 @@ def _preloading(method: Callable[P, R]) -> Callable[P, R]:
     return call
 
 
+def _in_thread(call: Callable[[], R], /) -> R:
+    return wait(asyncio.to_thread(call)) if in_greenlet() else call()
+
+
 class AsyncData(AsyncWrapper[Data]):
     """The asyncio version of `Data`."""
 
@@ -129,6 +133,10 @@ class AsyncQueue(AsyncWrapper[Queue], AsyncOperations):
     statement on that connection. A cancelled call may have added its job to the transaction. To await the job's result,
     pass `notify=True` and commit first; until then it is not found.
     """
+
+    def __init__(self, blocking: Queue, loop: asyncio.AbstractEventLoop) -> None:
+        super().__init__(blocking, loop)
+        blocking._run_blocking = _in_thread  # type: ignore[method-assign]
 
     # Server operations are added from OPERATIONS, below the class. These methods exist only on the client.
 

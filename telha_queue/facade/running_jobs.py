@@ -12,7 +12,7 @@ for `TRUST_US`. `Queue.erase` waits longer than that, and removes what has arriv
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from contextvars import ContextVar
 from typing import TYPE_CHECKING, Any, Protocol
@@ -40,6 +40,8 @@ class _Queue(Protocol):
     _joins_transaction: bool
 
     def _now_us(self) -> int: ...
+
+    def _run_blocking(self, call: Callable[[], bool], /) -> bool: ...
 
     def check_leases(self, leases: Sequence[JobRecord | Lease], /) -> list[LeaseStatus]: ...
 
@@ -94,22 +96,26 @@ def running_record() -> JobRecord | None:
 
 
 def check_enqueue(queue: _Queue, scope: Scope, new_jobs: Sequence[NewJob]) -> None:
-    """Raise if the running handler must not enqueue these jobs. It blocks only if `may_read`, or before it raises."""
-    current = running.get()
-    is_batch = type(current) is RunningBatch
-    if not is_batch and current._workflow is not None:
-        for new in new_jobs:
-            if new.idempotency_key is None and new.kind not in _REPEATABLE_KINDS:
-                current._workflow.on_enqueue(new.kind)
-                break
-    if (job := _job_in_doubt(queue, scope)) is not None:
-        _confirm(job, queue._now_us())
-    if is_batch or (current.record.unique_key is not None and current.record.scope == scope):
-        for new in new_jobs:
-            if new.unique is not None:
-                holder = current.by_unique_key.get((scope, new.unique[0])) if is_batch else current
-                if holder is not None and _is_next_run(new, holder.record, queue._now_us()) and _is_held(queue, holder):
-                    raise UniqueConflict(holder.job_id, state=JobState.LEASED, is_caller=True)
+    """Raise if the running handler must not enqueue these jobs. It blocks only if `may_read`."""
+    _check_handler(queue, scope, new_jobs)
+    for new in new_jobs:
+        if new.unique is not None and (conflict := _own_key_conflict(queue, scope, new)):
+            try:
+                raise conflict
+            finally:
+                del conflict  # its traceback refers to this frame
+
+
+def check_candidates(queue: _Queue, scope: Scope, candidates: list[Any], *, atomic: bool) -> None:
+    """Like `check_enqueue`, for new jobs or their errors. Unless `atomic`, a conflict replaces only its own job."""
+    new_jobs = [each for each in candidates if not isinstance(each, Exception)]
+    if atomic:
+        check_enqueue(queue, scope, new_jobs)
+        return
+    _check_handler(queue, scope, new_jobs)
+    for position, new in enumerate(candidates):
+        if not isinstance(new, Exception) and (conflict := _own_key_conflict(queue, scope, new)):
+            candidates[position] = conflict
 
 
 def check_transaction(queue: _Queue, work: WriteSet) -> None:
@@ -124,9 +130,9 @@ def check_transaction(queue: _Queue, work: WriteSet) -> None:
                 check_enqueue(queue, scope, new_jobs)
 
 
-def may_read(queue: _Queue, scope: Scope) -> bool:
-    """Whether `check_enqueue` would read a lease now."""
-    return _job_in_doubt(queue, scope) is not None
+def may_read(queue: _Queue, scope: Scope, new: NewJob) -> bool:
+    """Whether `check_enqueue` might read from the queue now."""
+    return _job_in_doubt(queue, scope) is not None or _holder_of_key(scope, new) is not None
 
 
 def leased_at(record: JobRecord) -> int:
@@ -142,6 +148,18 @@ def confirm_lease(queue: _Queue, lease: JobRecord | Lease) -> bool:
         error.add_note("this job was erased or purged while it ran, so it cannot enqueue into its scope")
         raise error
     return status == "held"
+
+
+def _check_handler(queue: _Queue, scope: Scope, new_jobs: Sequence[NewJob]) -> None:
+    """Apply the rules that refuse a whole call."""
+    current = running.get()
+    if type(current) is not RunningBatch and current._workflow is not None:
+        for new in new_jobs:
+            if new.idempotency_key is None and new.kind not in _REPEATABLE_KINDS:
+                current._workflow.on_enqueue(new.kind)
+                break
+    if (job := _job_in_doubt(queue, scope)) is not None:
+        _confirm(queue, job)
 
 
 def _job_in_doubt(queue: _Queue, scope: Scope) -> Any:
@@ -160,25 +178,52 @@ def _job_in_doubt(queue: _Queue, scope: Scope) -> Any:
     return job if job.record.scope == scope else None
 
 
-def _confirm(job: Any, now_us: int) -> None:
+def _confirm(queue: _Queue, job: Any) -> None:
+    now_us = queue._now_us()
     with suppress(StoreClosed, StoreForked):  # the handler has forked, or has outlived its worker
-        if job._confirm_lease():
+        if queue._run_blocking(job._confirm_lease):
             job._confirmed_us = now_us
 
 
-def _is_next_run(new: NewJob, record: JobRecord, now_us: int) -> bool:
-    """Whether `record`, while it is leased, would absorb a job that differs from it.
+def _holder_of_key(scope: Scope, new: NewJob) -> Any:
+    """Return the running job that has the unique key of a new one, or None."""
+    if new.unique is None:
+        return None
+    current = running.get()
+    if type(current) is RunningBatch:
+        return current.by_unique_key.get((scope, new.unique[0]))
+    return current if current.record.unique_key == new.unique[0] and current.record.scope == scope else None
 
-    An immediate call with the job's own payload is a duplicate of this run, and returns it as any other would.
+
+def _own_key_conflict(queue: _Queue, scope: Scope, new: NewJob) -> UniqueConflict | None:
+    """Return the error for a job that a running one would absorb."""
+    holder = _holder_of_key(scope, new)
+    if holder is not None and _is_next_run(queue, new, holder) and _is_held(queue, holder):
+        return UniqueConflict(holder.job_id, state=JobState.LEASED, is_caller=True)
+    return None
+
+
+def _is_next_run(queue: _Queue, new: NewJob, holder: Any) -> bool:
+    """Whether `holder`, while it is leased, would absorb a job that differs from it.
+
+    An immediate call with the job's own arguments is a duplicate of this run, and returns it as any other would.
     """
     assert new.unique is not None
-    key, _, on_conflict = new.unique[:3]
-    if (key, on_conflict, new.kind) != (record.unique_key, RETURN, record.kind) or new.kind in _REPEATABLE_KINDS:
+    record: JobRecord = holder.record
+    now_us = queue._now_us()
+    _, _, on_conflict = new.unique[:3]
+    if (on_conflict, new.kind) != (RETURN, record.kind) or new.kind in _REPEATABLE_KINDS:
         return False
     until = record.unique_until or 0
     if until == UNTIL_LEASED or (until != UNTIL_DONE and until <= now_us):
         return False
-    return (new.not_before or 0) > now_us or new.payload != record.payload
+    if (new.not_before or 0) > now_us:
+        return True
+    if new.payload == record.payload:
+        return False
+    # Decoding runs validators, which could wait forever for a connection that is lent to the queue.
+    comparison = None if queue._joins_transaction else holder._task._comparison
+    return comparison is None or not comparison(record.payload, new.payload)
 
 
 def _is_held(queue: _Queue, job: Any) -> bool:

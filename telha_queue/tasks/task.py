@@ -50,6 +50,9 @@ _BASE_DEFAULTS = {name: JobSpec._field_defaults[name] for name in ("priority", "
 class _Task(Generic[R]):
     """Base class of `BytesTask` and `Task`."""
 
+    _comparison: Callable[[bytes, bytes], bool] | None = None
+    """Whether two payloads have the same arguments. Set by an `App`."""
+
     def __init__(
         self, kind: str, function: Callable[..., R], limits: Limits, defaults: dict[str, Any], keeps_result: bool
     ) -> None:

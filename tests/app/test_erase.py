@@ -6,11 +6,13 @@ from contextvars import copy_context
 
 import pytest
 
-from telha_queue import App, Queue, Scope, current_job, current_jobs, erasing
+from telha_queue import App, Queue, Scope, connect_async, current_job, current_jobs, erasing
 from telha_queue.errors import JobNotFound
+from telha_queue.facade import running_jobs
 from telha_queue.facade.running_jobs import TRUST_US
 from telha_queue.testing import ManualClock, memory_queue
 from telha_queue.worker import Worker, task
+from telha_queue.worker.execution.running_job import RunningJob
 from telha_queue.worker.leasing.cancellations import CancellationWatcher
 from tests.owners import end_owners
 from tests.polling import TIMEOUT_SECS, wait_until
@@ -202,3 +204,24 @@ def test_one_job_of_a_batch_stands_for_its_scope(stalled, monkeypatch):
     with Worker(queue, tasks=[embed], scope=ACME):
         assert has_returned.wait(TIMEOUT_SECS)
     assert (len(reads), len(queue.list(ACME, kinds="follow_up"))) == (1, 3)
+
+
+@pytest.mark.parametrize("location", ["server", "postgresql"])
+def test_async_queue_confirms_a_lease_without_blocking_its_loop(request, monkeypatch, location):
+    is_server, readers = location == "server", []
+    target = request.getfixturevalue("served_directory" if is_server else "postgres_url")
+    address = f"unix:{target}/telha.sock" if is_server else target
+    monkeypatch.setattr(running_jobs, "TRUST_US", -60_000_000)  # every lease is in doubt
+    monkeypatch.setattr(RunningJob, "_confirm_lease", lambda job: readers.append(threading.get_ident()))
+    request.addfinalizer((app := App(address)).close)
+
+    @app.task(max_attempts=1)
+    async def export() -> int:
+        async with connect_async(address) as queue:
+            await queue.enqueue(app.scope, "follow_up")
+        return threading.get_ident()
+
+    with app.worker():
+        loop_thread = export.enqueue().result(TIMEOUT_SECS)
+    assert len(readers) == 1
+    assert loop_thread not in readers

@@ -1,11 +1,12 @@
 """A task cannot enqueue its next run under the unique key that it holds, which would end the chain silently."""
 
 import asyncio
+from threading import get_ident
 
 import pytest
 
-from telha_queue import Unique, current_job
-from telha_queue.errors import JobFailed
+from telha_queue import Queue, Unique, current_job
+from telha_queue.errors import JobFailed, UniqueConflict
 from telha_queue.testing import memory_queue
 
 pytestmark = pytest.mark.quick
@@ -88,3 +89,42 @@ def test_each_job_of_a_batch_holds_its_key(app):
         sync.enqueue(1)
         with pytest.raises(JobFailed, match=REFUSAL):
             sync.options(unique=KEY).enqueue(2).result(timeout_secs=60)
+
+
+def test_call_that_is_not_atomic_stores_the_other_jobs(app):
+    @app.task(max_attempts=1)
+    def crawl(url: str, depth: int) -> list[str]:
+        links = [] if depth else [crawl.options(unique=Unique(link)).spec(link, 1) for link in ("home", "about")]
+        return [type(outcome).__name__ for outcome in app.queue.enqueue_many(app.scope, links, atomic=False)]
+
+    with app.testing():
+        home = crawl.options(unique=Unique("home")).enqueue("home", 0)
+        assert home.result(timeout_secs=60) == ["UniqueConflict", "JobRecord"]
+
+
+def test_refusal_reads_nothing_on_the_event_loop(live_app, monkeypatch):
+    readers, check_leases = [], Queue.check_leases
+    monkeypatch.setattr(Queue, "check_leases", lambda *args: readers.append(get_ident()) or check_leases(*args))
+
+    @live_app.task(max_attempts=1)
+    async def sync(page: int) -> int:
+        with pytest.raises(UniqueConflict):
+            await keyed.enqueue_async(page + 1)
+        return get_ident()
+
+    keyed = sync.options(unique=KEY)
+    with live_app.worker():
+        loop_thread = asyncio.run(keyed.enqueue_async(1)).result(timeout_secs=60)
+    assert readers
+    assert loop_thread not in readers
+
+
+def test_same_call_is_allowed_if_another_producer_has_encoded_the_job(app):
+    @app.task(max_attempts=1)
+    def crawl(url: str, depth: int) -> bool:
+        return crawl.options(unique=KEY).enqueue(url, depth).job_id == current_job().job_id
+
+    with app.testing() as queue:
+        job = queue.enqueue(app.scope, "crawl", b'{"depth": 0, "url": "home"}', unique=KEY)
+        queue.run_due()
+        assert queue.get(app.scope, job.job_id).result == b"true"
