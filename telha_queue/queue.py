@@ -883,7 +883,7 @@ class Queue(QueueBase):
         A `not_before` in the past also makes it due, and `oldest_ready` then counts its wait from that time.
         """
         now_us = self._now_us()
-        if check.not_before_us(not_before, delay_secs, now_us):  # making a job due now needs no exact time
+        if (check.not_before_us(not_before, delay_secs, now_us) or 0) > now_us:  # making a job due needs no exact time
             now_us = self._exact_now_us()
         due_us = check.not_before_us(not_before, delay_secs, now_us)
         if due_us is None and priority is None:

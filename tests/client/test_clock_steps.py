@@ -6,8 +6,10 @@ from unittest.mock import Mock
 import pytest
 
 from telha_queue import JobSpec, Queue, Scope, Unique, connect, connect_async
+from telha_queue.client.engine import ServerEngine
 from telha_queue.errors import InvalidArgument, PermissionDenied
 from telha_queue.search import JobFilter
+from telha_queue.shared.engine import SharedEngine
 from tests.async_adapter import BlockingProxy, call_and_await, in_loop
 from tests.polling import wait_until
 
@@ -82,6 +84,16 @@ def test_duration_counts_from_the_stepped_clock(served, client, call):
     stepped_us = step(served.queue)
     end_us = ENDS_IN_A_MINUTE[call](client)
     assert stepped_us <= end_us - MINUTE_US <= served.queue.now_us()
+
+
+def test_rescheduling_to_a_past_time_does_not_ask_for_the_time(served, client, monkeypatch):
+    job = client.enqueue(ACME, "later", delay_secs=2 * 3600)
+    step(served.queue)
+    for engine in (ServerEngine, SharedEngine):
+        monkeypatch.setattr(engine, "sync_clock", Mock(side_effect=AssertionError))
+    due = client.reschedule(ACME, job.job_id, not_before=job.created_at - MINUTE_US)
+    assert due.events[-1].detail == "due now"
+    assert served.queue.lease_next(ACME, "later", worker_id="w").job_id == job.job_id
 
 
 def test_timestamps_are_not_shifted(served, client):
