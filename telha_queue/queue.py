@@ -1327,8 +1327,8 @@ class Queue(QueueBase):
         """Permanently delete a scope's jobs, archive, steps, output, stored schedules, settings and name.
 
         Returns what the scope had. `dry_run` only counts. Running jobs lose their leases, so nothing that they write
-        under those is stored, and their handlers can no longer enqueue into the scope. If there are any,
-        the call waits two seconds for their workers to notice. Stop the other programs that enqueue into the scope
+        under those is stored, and their handlers can no longer enqueue into the scope. If any job is running,
+        the call waits two seconds for its handler to notice. Stop the other programs that enqueue into the scope
         first, because a new job creates it again.
 
         The scope is paused meanwhile. If the call is interrupted, repeat it. In a directory, it rewrites every file,

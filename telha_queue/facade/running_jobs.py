@@ -29,6 +29,7 @@ if TYPE_CHECKING:
 TRUST_US = 1_000_000
 """A healthy worker confirms the leases of its running jobs more often, so their handlers make no read."""
 _REPEATABLE_KINDS = SCHEDULE_KIND, WAKE_KIND
+"""The library's own jobs, which are exempt from the first two rules because enqueueing one again is harmless."""
 
 running: ContextVar[Any] = ContextVar("telha_job", default=None)
 """A `Job` or a `RunningBatch`. Never reset, because the worker runs each handler in a context of its own."""

@@ -182,7 +182,7 @@ class Worker:
     def _tick(self) -> None:
         """Flush while the consuming thread is busy, and show the tasks that are still running.
 
-        Progress cannot be written in batches, so quick tasks go without.
+        Each report of progress is a write of its own here, so quick tasks get none.
         """
         held = len(self.leases)
         self.leases.flush()

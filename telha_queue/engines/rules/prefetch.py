@@ -17,8 +17,8 @@ def is_limited(kind: str, limits: Iterable[LimitSpec]) -> bool:
     """Whether any limit names a kind, for whichever scope or group.
 
     A lease prefetches nothing while it matches a ready job of such a kind, even one that its limit holds back. That job
-    would otherwise wait for the prefetched ones, whatever its priority. Once it has run, so would its outcome, which
-    frees the limit's slot for the next.
+    would otherwise wait for the prefetched ones, whatever its priority. Its outcome would wait for them too, and so
+    keep the limit's slot from the next job.
     """
     return any(matches_kind(kind, limit.kinds) for limit in limits)
 

@@ -61,7 +61,7 @@ class ChildSettings(NamedTuple):
 
 
 class _ChildJob(Job, RevocableJob):
-    """A job that sends its operations to the worker, which also throttles its progress.
+    """A job that sends its operations to the worker, which also buffers its progress.
 
     Thread-safe. Threads started by the handler may still call it after the attempt has finished.
     """
@@ -101,9 +101,9 @@ class _ChildJob(Job, RevocableJob):
         if os.getpid() != self._channel.pid:  # the worker's reply would go to the task's process
             return False
         try:
-            self._request(pipe.REQUIRE_STORED, b"")
+            self._request(pipe.CONFIRM_LEASE, b"")
         except JobError as error:
-            if type(error) is not JobError:  # that means only that the lease or the attempt has ended
+            if type(error) is not JobError:  # a plain one means only that the lease or the attempt has ended
                 raise
             return False
         return True

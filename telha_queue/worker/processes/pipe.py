@@ -25,8 +25,8 @@ JOB, BATCHED_JOB, REPLY, LOST, CLOSE = b"j", b"b", b"r", b"l", b"x"
 HELLO, CHECKPOINT, STATS, PROGRESS, COST, LOG = b"h", b"c", b"s", b"p", b"t", b"o"
 # EMIT has one item per line, and gets no reply.
 OPEN_OUTPUT, EMIT, EMIT_CHECKED, CLOSE_OUTPUT = b"u", b"m", b"n", b"v"
-# Gets an error as its reply if the job has been deleted.
-REQUIRE_STORED = b"q"
+# The reply is JobNotFound if the job has been deleted, or a plain JobError if only its lease has ended.
+CONFIRM_LEASE = b"q"
 DONE, FAILED, REQUEUED = b"d", b"f", b"g"
 # Both directions: the telemetry context of a job, before the job and before its failure.
 CONTEXT = b"e"

@@ -434,7 +434,7 @@ class _Child:
                 job.checkpoint(continuation, durable=durable)
             elif tag == pipe.STATS:
                 job.stats(content.decode())
-            elif tag == pipe.REQUIRE_STORED:
+            elif tag == pipe.CONFIRM_LEASE:
                 if not job._confirm_lease():
                     raise JobError("the lease has ended")
             elif tag == pipe.EMIT_CHECKED:

@@ -14,7 +14,7 @@ from telha_queue.workflows.writes import SharedWrite
 
 
 class Storing(SharedWrite[Step]):
-    """`context` is that of the call."""
+    """The write of one step's value. `context` is that of the flow's call."""
 
     __slots__ = ("_call", "_context", "_replay", "_value", "_write")
 

@@ -10,7 +10,7 @@ from telha_queue.workflows.overlap.calls import Event, Request
 
 
 class Waiting:
-    """Only the workflow's event loop may use it."""
+    """The requests and events that have not been delivered. Only the workflow's event loop may use it."""
 
     def __init__(self) -> None:
         self.requests: dict[Hashable, list[Request]] = {}
