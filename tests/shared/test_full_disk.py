@@ -8,9 +8,12 @@ from contextlib import closing, contextmanager
 
 import pytest
 
-from telha_queue import App, JobState, Queue, Scope, Unique
+from telha_queue import App, JobState, Queue, Scope, Unique, current_job
 from telha_queue.errors import StorageError
+from telha_queue.worker.execution import progress
+from telha_queue.worker.leasing.outcome_writer import OutcomeWriter
 from tests.conftest import TIMEOUT_SECS
+from tests.hints import NEVER_SECS
 from tests.owners import end_owners, owner_pids
 from tests.polling import wait_until
 
@@ -75,6 +78,31 @@ def test_worker_repeats_an_unwritten_outcome(path, caplog, is_async):
         assert job.result(TIMEOUT_SECS) == 7
         app.queue.reopen()
         assert (job.record().state, len(runs)) == (JobState.COMPLETED, 1)
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+def test_last_progress_is_repeated_with_the_outcome(path, caplog, monkeypatch, is_async):
+    app = App(path)
+
+    def export() -> None:
+        current_job().progress(1, "done")
+        limit_file_size(path, 1)
+
+    async def export_async() -> None:
+        await asyncio.to_thread(export)
+
+    def free_disk_between_tries(writer, jobs, drop_lost=OutcomeWriter._drop_lost):
+        limit_file_size(path, resource.RLIM_INFINITY)
+        app.queue.reopen()
+        return drop_lost(writer, jobs)
+
+    monkeypatch.setattr(progress, "DELAY_SECS", NEVER_SECS)
+    monkeypatch.setattr(OutcomeWriter, "_drop_lost", free_disk_between_tries)
+    task = app.task("export")(export_async if is_async else export)
+    with closing(app), app.worker():
+        (job := task.enqueue()).result(TIMEOUT_SECS)
+        assert (job.record().progress_text, job.record().lease_generation) == ("done", 1)
+    assert caplog.text.count("could not write progress") == 1
 
 
 @pytest.mark.parametrize("method", ["finished_ticket", "get"])

@@ -30,8 +30,8 @@ class ProgressBuffer:
     """The latest progress of one job. Thread-safe. A failed write never fails the handler, and is repeated."""
 
     __slots__ = (
-        "_is_closed", "_is_scheduled", "_latest", "_lock", "_next_write_at", "_record", "_settled", "is_held_up",
-        "queue",
+        "_is_closed", "_is_failing", "_is_scheduled", "_latest", "_lock", "_next_write_at", "_record", "_settled",
+        "is_held_up", "queue",
     )  # fmt: skip
 
     def __init__(self, queue: Queue, record: JobRecord) -> None:
@@ -46,6 +46,8 @@ class ProgressBuffer:
         """The last update that needs no further write."""
         self._next_write_at = 0.0
         self._is_scheduled = self._is_closed = False
+        self._is_failing = False
+        """Whether an error has been logged since the last write that succeeded."""
 
     @property
     def pending(self) -> Update | None:
@@ -108,7 +110,9 @@ class ProgressBuffer:
         self._next_write_at = time.monotonic() + WRITE_INTERVAL_SECS
         if error is None or isinstance(error, (LeaseConflict, JobNotFound, StoreClosed)):
             self._settled = update  # the handler learns of a lost lease through `job.lost`
-        elif not isinstance(error, JobLocked):
+            self._is_failing = False
+        elif not (self._is_failing or isinstance(error, JobLocked)):
+            self._is_failing = True
             log.warning("job %s: could not write progress: %s", self._record.job_id, error)
 
 
