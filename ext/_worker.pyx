@@ -93,7 +93,7 @@ cdef class RunningJobBase(JobBase):
     cdef public object timeouts
     cdef public object kill_process
     cdef public object write_result
-    cdef public object _throttle
+    cdef public object _progress
     cdef readonly object outcome
     cdef readonly Phase phase
     cdef readonly int64_t started_ns

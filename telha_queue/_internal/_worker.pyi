@@ -109,7 +109,7 @@ class RunningJobBase(JobBase):
     progressed_at: float
     """The monotonic time of the last progress. It replaces the keeper's once the lease is lost."""
     has_progress: bool
-    _throttle: Any
+    _progress: Any
     """The job's `ProgressBuffer`, or None until its first report."""
 
     # The handler's thread, the monitor or the stopper, through `LeaseMonitor.set_timeouts`.

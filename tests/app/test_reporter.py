@@ -73,7 +73,7 @@ def report_all(jobs):
     for job in jobs:
         job.progress(0.5, "half")
         job.emit("word")
-    write_together(jobs[0].queue, [buffer.writing() for job in jobs for buffer in (job._throttle, job._output)])
+    write_together(jobs[0].queue, [buffer.writing() for job in jobs for buffer in (job._progress, job._output)])
     return not any(job._needs_flush() for job in jobs)
 
 
@@ -116,7 +116,7 @@ def test_locked_job_delays_only_its_own_reports(postgres, postgres_url, postgres
             other.execute(f"SELECT FROM {postgres_schema}.job WHERE id = %s FOR UPDATE", [jobs[0].job_id.bytes])
             assert not report_all(jobs)
             assert [*map(reported, jobs)] == [(None, 0)] + [("half", 1)] * 3
-        write_together(jobs[0].queue, [jobs[0]._throttle.writing(), jobs[0]._output.writing()])
+        write_together(jobs[0].queue, [jobs[0]._progress.writing(), jobs[0]._output.writing()])
         assert reported(jobs[0]) == ("half", 1)
 
 

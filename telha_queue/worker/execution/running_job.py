@@ -75,14 +75,14 @@ class RunningJob(RunningJobBase, Job, RevocableJob):
             self._progress_buffer().report(update)
 
     def _progress_buffer(self) -> ProgressBuffer:
-        if self._throttle is None:
-            self._throttle = ProgressBuffer(self.queue, self.record)
-        buffer: ProgressBuffer = self._throttle
+        if self._progress is None:
+            self._progress = ProgressBuffer(self.queue, self.record)
+        buffer: ProgressBuffer = self._progress
         return buffer
 
     def _buffered_progress(self) -> tuple[float, str | None] | None:
-        return None if self._throttle is None else self._progress_buffer().pending
+        return None if self._progress is None else self._progress_buffer().pending
 
     def _flush_progress(self) -> None:
-        if self._throttle is not None and not self._has_written_outcome:
-            self._throttle.flush()
+        if self._progress is not None and not self._has_written_outcome:
+            self._progress.flush()
