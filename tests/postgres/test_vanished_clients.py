@@ -43,6 +43,7 @@ def test_unread_batch_holds_no_lock(request, postgres, postgres_schema, postgres
     url = request.getfixturevalue(endpoint).url(schema=postgres_schema)
     with connect(postgres_url) as healthy, connect(url, patience_secs=0) as unlucky:
         healthy.set_limit("crm", kinds="sync", running=1000)
+        assert not unlucky.lease_many(SCOPE, 128, worker_id="unlucky")  # so that the next request is not a PREPARE
         healthy.enqueue_many(SCOPE, [JobSpec("sync", b"x" * 4000)] * 129)
         client.run(lambda: (client.vanish_next(), unlucky.lease_many(SCOPE, 128, worker_id="unlucky")))
         wait_until(lambda: healthy.counts()[JobState.LEASED])
