@@ -98,6 +98,16 @@ class WriteSet(NamedTuple):
     specs: list[JobSpec]
     """Those given to `enqueue_many`, which may be able to resolve the conflict of an idempotency key."""
 
+    def finishes(self, job_id: bytes) -> bool:
+        """Whether the transaction is certain to leave this job completed or dead."""
+        return any(change.job_id == job_id and _is_final(change.command) for change in self.changes)
+
+
+def _is_final(command: Command) -> bool:
+    if command.operation is Operation.FAIL:
+        return not command.retryable
+    return command.operation in (Operation.COMPLETE, Operation.CANCEL)
+
 
 def steps_write(lease: JobRecord, rows: StepRows, resets_attempts: bool = False) -> WriteSet:
     """Return the transaction that writes rows of `STEPS_FAMILY` under a lease. The caller must observe the limits."""

@@ -99,12 +99,7 @@ def running_record() -> JobRecord | None:
 def check_enqueue(queue: _Queue, scope: Scope, new_jobs: Sequence[NewJob]) -> None:
     """Raise if the running handler must not enqueue these jobs. It blocks only if `may_read`."""
     _check_handler(queue, scope, new_jobs)
-    for new in new_jobs:
-        if new.unique is not None and (conflict := _own_key_conflict(queue, scope, new)):
-            try:
-                raise conflict
-            finally:
-                del conflict  # its traceback refers to this frame
+    _check_keys(queue, scope, new_jobs)
 
 
 def check_candidates(queue: _Queue, scope: Scope, candidates: list[Any], *, atomic: bool) -> None:
@@ -120,15 +115,18 @@ def check_candidates(queue: _Queue, scope: Scope, candidates: list[Any], *, atom
 
 
 def check_transaction(queue: _Queue, work: WriteSet) -> None:
-    """Like `check_enqueue`. A transaction that changes a running job is exempt, because it fails without that job.
+    """Like `check_enqueue`. If a transaction changes a running job, only the rule about unique keys applies.
 
-    That covers `Job.completing`, which frees the unique key, and the writes in which a workflow stores its steps.
+    Such a transaction fails if the job has been erased, and it is how a workflow stores its steps.
     """
-    if work.groups and (jobs := running_jobs()):
-        changed = {change.job_id for change in work.changes}
-        if not (changed and any(job.job_id.bytes in changed for job in jobs)):
-            for scope, new_jobs in work.groups.items():
-                check_enqueue(queue, scope, new_jobs)
+    if not (work.groups and (jobs := running_jobs())):
+        return
+    changed = {change.job_id for change in work.changes}
+    changes_running_job = bool(changed) and any(job.job_id.bytes in changed for job in jobs)
+    for scope, new_jobs in work.groups.items():
+        if not changes_running_job:
+            _check_handler(queue, scope, new_jobs)
+        _check_keys(queue, scope, [new for new in new_jobs if new.unique and not _frees_key(work, scope, new)])
 
 
 def may_read(queue: _Queue, scope: Scope, new: NewJob) -> bool:
@@ -184,6 +182,21 @@ def _confirm(queue: _Queue, job: Any) -> None:
     with suppress(StoreClosed, StoreForked):  # the handler has forked, or has outlived its worker
         if queue._run_blocking(job._confirm_lease):
             job._confirmed_us = now_us
+
+
+def _check_keys(queue: _Queue, scope: Scope, new_jobs: Sequence[NewJob]) -> None:
+    for new in new_jobs:
+        if new.unique is not None and (conflict := _own_key_conflict(queue, scope, new)):
+            try:
+                raise conflict
+            finally:
+                del conflict  # its traceback refers to this frame
+
+
+def _frees_key(work: WriteSet, scope: Scope, new: NewJob) -> bool:
+    """Whether a transaction ends a running job that has the unique key of a new one only until it is done."""
+    holder = _holder_of_key(scope, new)
+    return holder is not None and holder.record.unique_until == UNTIL_DONE and work.finishes(holder.job_id.bytes)
 
 
 def _holder_of_key(scope: Scope, new: NewJob) -> Any:

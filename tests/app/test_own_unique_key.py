@@ -5,7 +5,7 @@ from threading import get_ident
 
 import pytest
 
-from telha_queue import Queue, Unique, current_job
+from telha_queue import Flow, Queue, Unique, current_job
 from telha_queue.errors import JobFailed, UniqueConflict
 from telha_queue.testing import memory_queue
 
@@ -35,6 +35,44 @@ def test_next_run_is_refused(app, form, until):
 
     keyed = sync.options(unique=Unique("sync", until))
     with app.testing(), pytest.raises(JobFailed, match=REFUSAL):
+        keyed.enqueue(1).result(timeout_secs=60)
+
+
+@pytest.mark.parametrize(("change", "until"), [("checkpoint", "done"), ("release", "done"), ("complete", 3600)])
+def test_transaction_after_which_the_job_keeps_its_key_is_refused(app, change, until):
+    @app.task(max_attempts=1)
+    def sync(page: int) -> None:
+        job = current_job()
+        blocks = {"checkpoint": job.queue.transaction, "release": job.releasing, "complete": job.completing}
+        with blocks[change]() as tx:
+            if change == "checkpoint":
+                tx.checkpoint(job.record, b"done")
+            tx.enqueue_many(app.scope, [keyed.spec(page + 1)])
+
+    keyed = sync.options(unique=Unique("sync", until))
+    with app.testing(), pytest.raises(JobFailed, match=REFUSAL):
+        keyed.enqueue(1).result(timeout_secs=60)
+
+
+def test_async_block_under_a_timed_key_is_refused(live_app):
+    @live_app.task(max_attempts=1)
+    async def sync(page: int) -> None:
+        async with current_job().completing() as tx:
+            tx.enqueue_many(live_app.scope, [keyed.spec(page + 1)])
+
+    keyed = sync.options(unique=Unique("sync", 3600))
+    with live_app.worker(), pytest.raises(JobFailed, match=REFUSAL):
+        keyed.enqueue(1).result(timeout_secs=60)
+
+
+@pytest.mark.parametrize("method", ["start", "defer"])
+def test_workflow_cannot_start_its_next_run_under_its_own_key(app, method):
+    @app.workflow(max_attempts=1)
+    def sync(flow: Flow, page: int) -> None:
+        getattr(flow, method)("next", keyed.spec(page + 1))
+
+    keyed = sync.options(unique=KEY)
+    with app.testing(), pytest.raises(JobFailed, match=r"(?i)unique"):
         keyed.enqueue(1).result(timeout_secs=60)
 
 
