@@ -16,7 +16,9 @@ from ops.update cimport JobUpdate
 from python.convert cimport set_result
 from python.direct cimport DirectCall
 from python.packed cimport Input
-from record.command cimport CHECKPOINT, COMPLETE, EXTEND, LEASE, PROGRESS, RESET, Command, Operation, make_command
+from record.command cimport (
+    CAUSE_ERROR, CHECKPOINT, COMPLETE, EXTEND, LEASE, PROGRESS, RESET, Command, Operation, make_command,
+)
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES, get_be64
 from record.record cimport Bytes, equal, kProgressScale, nil, stored_cost, text
 from record.simple_values cimport (
@@ -25,6 +27,11 @@ from record.simple_values cimport (
     is_simple_worker_id,
 )
 from store.receipts cimport SLOT_BYTES
+
+cdef enum:
+    # The name of the type, and the fields up to `accept_late` or up to `progress`.
+    SHORT_COMMAND_ITEMS = 9
+    PROGRESS_COMMAND_ITEMS = 15
 
 cdef enum Action:
     ENQUEUE_JOBS
@@ -214,11 +221,8 @@ cdef inline void _read_progress(DirectCall* call, JobUpdate* update) noexcept:
     cdef Input* rest = &call.rest
     _read_token(rest, update)
     update.command.operation = PROGRESS
-    update.command.progress = _natural(rest)
-    _require(rest, update.command.progress <= <int64_t>kProgressScale)
-    if not _eat(rest, c"N"):
-        update.command.detail = _tagged_span(rest, c"s")
-        _require(rest, is_simple_detail(update.command.detail))
+    _read_fraction(rest, &update.command)
+    _read_detail(rest, &update.command)
     update.command.ttl_us = _duration(call, rest)
 
 
@@ -233,7 +237,7 @@ cdef inline void _read_checkpoint(DirectCall* call, JobUpdate* update) noexcept:
 
 
 cdef inline void _read_transaction(DirectCall* call, Request* out) noexcept:
-    """Read one that completes jobs or extends their leases, and has new jobs in at most one scope."""
+    """Read one that completes jobs, extends their leases or reports progress, and enqueues in at most one scope."""
     cdef Input* rest = &call.rest
     cdef JobGroup* group
     cdef size_t total_bytes = 0
@@ -274,19 +278,39 @@ cdef inline bint _read_short_command(const DirectCall* call, Bytes encoded, Comm
     """Return whether `out` now holds the command. See `_command_fields` in telha_queue/shared/values.py."""
     cdef Input fields
     cdef int64_t operation
+    cdef size_t count
     fields.pos, fields.end = encoded.data, encoded.data + encoded.size
-    _require(&fields, _count(&fields) == 9 and equal(_tagged_span(&fields, c"s"), text(b"Command")))
+    count = _count(&fields)
+    _require(&fields, equal(_tagged_span(&fields, c"s"), text(b"Command")))
     operation = _natural(&fields)
-    if operation != COMPLETE and operation != EXTEND and operation != RESET:
+    if operation != COMPLETE and operation != EXTEND and operation != RESET and operation != PROGRESS:
         return False
     out[0] = make_command(<Operation>operation)
     out.worker_id = _tagged_span(&fields, c"s")
     out.lease_generation = <uint64_t>_natural(&fields)
     out.ttl_us = _duration(call, &fields)
-    _require(&fields, _eat(&fields, c"N") and _tagged_span(&fields, c"b").size == 0)  # no detail or continuation
+    _read_detail(&fields, out)
+    _require(&fields, _tagged_span(&fields, c"b").size == 0)  # no continuation
     out.retryable = _flag(&fields)
-    out.accept_late = _flag(&fields) and operation != RESET
+    out.accept_late = _flag(&fields) and (operation == COMPLETE or operation == EXTEND)
+    if count != SHORT_COMMAND_ITEMS:
+        _require(&fields, count == PROGRESS_COMMAND_ITEMS and operation == PROGRESS)
+        _require(&fields, _eat(&fields, c"N") and _natural(&fields) == CAUSE_ERROR)  # no delay or other cause
+        _require(&fields, _eat(&fields, c"N") and _eat(&fields, c"N") and _eat(&fields, c"F"))  # nor the next three
+        _read_fraction(&fields, out)
     return _is_finished(&fields) and is_simple_worker_id(out.worker_id)
+
+
+cdef inline void _read_fraction(Input* rest, Command* out) noexcept:
+    out.progress = _natural(rest)
+    _require(rest, out.progress <= <int64_t>kProgressScale)
+
+
+cdef inline void _read_detail(Input* rest, Command* out) noexcept:
+    """Only a progress report may have one."""
+    if not _eat(rest, c"N"):
+        out.detail = _tagged_span(rest, c"s")
+        _require(rest, out.operation == PROGRESS and is_simple_detail(out.detail))
 
 
 cdef inline size_t _read_put(DirectCall* call, DataWrite* put) noexcept:

@@ -31,17 +31,23 @@ _NAMED_TUPLES = (
     *(WorkerInfo, WorkerSchedule),
 )
 _SHORT_COMMAND_FIELDS = 8
-_OTHER_COMMAND_DEFAULTS = Command(Operation.EXTEND)[_SHORT_COMMAND_FIELDS:]
+_PROGRESS_COMMAND_FIELDS = Command._fields.index("progress") + 1
+_CAUSE_FIELD = Command._fields.index("cause")
+_COMMAND_DEFAULTS = Command(Operation.EXTEND)
 
 
 def _command_fields(command: Command) -> tuple[object, ...]:
-    """Most commands need only their first fields, and ext/python/direct_requests.pxd reads that form.
+    """Most commands need only their first fields, and ext/python/direct_requests.pxd reads the two shorter forms.
 
     The operation is sent as a number. An owner rejects an unknown number, but disconnects on an unknown member.
     """
-    is_short = command[_SHORT_COMMAND_FIELDS:] == _OTHER_COMMAND_DEFAULTS
     operation = int(command.operation) if type(command.operation) is Operation else command.operation
-    return (operation, *command[1 : _SHORT_COMMAND_FIELDS if is_short else None])
+    if command[_SHORT_COMMAND_FIELDS:] == _COMMAND_DEFAULTS[_SHORT_COMMAND_FIELDS:]:
+        return (operation, *command[1:_SHORT_COMMAND_FIELDS])
+    if command[_PROGRESS_COMMAND_FIELDS:] == _COMMAND_DEFAULTS[_PROGRESS_COMMAND_FIELDS:]:
+        cause = int(command.cause) if type(command.cause) is Cause else command.cause
+        return (operation, *command[1:_CAUSE_FIELD], cause, *command[_CAUSE_FIELD + 1 : _PROGRESS_COMMAND_FIELDS])
+    return (operation, *command[1:])
 
 
 _FIELDS: dict[type, Callable[[Any], tuple[object, ...]]] = {

@@ -68,7 +68,11 @@ ARGUMENTS = {
     "progress": lambda a, b: (a, 10**6, "text", 0),
     "checkpoint": lambda a, b: (a, b"position", True, 0),
     "transact": lambda a, b: (
-        [(*fenced(a, Command(Operation.COMPLETE), b"result"),), (*fenced(b, Command(Operation.RESET)),)],
+        [
+            (*fenced(a, Command(Operation.COMPLETE), b"result"),),
+            (*fenced(b, Command(Operation.RESET)),),
+            (*fenced(b, Command(Operation.PROGRESS, progress=10**6, detail="text")),),
+        ],
         [(SCOPE.key, [job()])],
         [(b"\1fkey", b"value"), (b"\1fold", None)],
     ),
@@ -90,7 +94,7 @@ def variants(value):
         yield from (LeaseToken(scope, job_id, "worker", 2**64 - 1), LeaseToken(scope, bytes(16), "worker", generation))
     elif isinstance(value, Command):
         yield from (value._replace(operation=each) for each in Operation)
-        for name in Command._fields[1:9]:
+        for name in Command._fields[1 : 15 if value.progress else 9]:
             yield from (value._replace(**{name: each}) for each in variants(getattr(value, name)))
     elif value == b"\1fkey":
         yield from (bytes([size]) + b"f" * (size + rest) for size in (0, 1, 64, 65) for rest in (-1, 0, 1, 1024, 1025))
@@ -174,7 +178,7 @@ def lease_tokens(queue, count):
 def test_both_paths_give_the_same_replies_and_rows(tmpfs_path, method):
     direct, general = tmpfs_path / "direct", tmpfs_path / "general"
     with Queue.open(direct, CONFIG, ManualClock()) as queue:
-        leases = [each for _ in range(4 if method == "transact" else 2) for each in lease_tokens(queue, 1000)]
+        leases = [each for _ in range(8 if method == "transact" else 2) for each in lease_tokens(queue, 1000)]
         bodies = [*requests(method, leases)]
         for _ in range(2):
             queue.enqueue_many(SCOPE, [JobSpec("seed", b"payload")] * 1000)
