@@ -33,7 +33,8 @@ _NAMED_TUPLES = (
 _SHORT_COMMAND_FIELDS = 8
 _PROGRESS_COMMAND_FIELDS = Command._fields.index("progress") + 1
 _CAUSE_FIELD = Command._fields.index("cause")
-_COMMAND_DEFAULTS = Command(Operation.EXTEND)
+_DEFAULTS_AFTER_SHORT = Command(Operation.EXTEND)[_SHORT_COMMAND_FIELDS:]
+_DEFAULTS_AFTER_PROGRESS = Command(Operation.EXTEND)[_PROGRESS_COMMAND_FIELDS:]
 
 
 def _command_fields(command: Command) -> tuple[object, ...]:
@@ -42,9 +43,9 @@ def _command_fields(command: Command) -> tuple[object, ...]:
     The operation is sent as a number. An owner rejects an unknown number, but disconnects on an unknown member.
     """
     operation = int(command.operation) if type(command.operation) is Operation else command.operation
-    if command[_SHORT_COMMAND_FIELDS:] == _COMMAND_DEFAULTS[_SHORT_COMMAND_FIELDS:]:
+    if command[_SHORT_COMMAND_FIELDS:] == _DEFAULTS_AFTER_SHORT:
         return (operation, *command[1:_SHORT_COMMAND_FIELDS])
-    if command[_PROGRESS_COMMAND_FIELDS:] == _COMMAND_DEFAULTS[_PROGRESS_COMMAND_FIELDS:]:
+    if command[_PROGRESS_COMMAND_FIELDS:] == _DEFAULTS_AFTER_PROGRESS:
         cause = int(command.cause) if type(command.cause) is Cause else command.cause
         return (operation, *command[1:_CAUSE_FIELD], cause, *command[_CAUSE_FIELD + 1 : _PROGRESS_COMMAND_FIELDS])
     return (operation, *command[1:])
