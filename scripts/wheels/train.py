@@ -32,7 +32,7 @@ CONFIG = QueueConfig(
 ROUNDS = {"os": 480, "group": 40, "sync": 80}
 BACKLOG_PER_ROUND = 30
 REAP_ROUNDS = 40
-# The share of rounds before limits are set. Any limit replaces the ready windows and ends prefetching for all jobs.
+# The share of rounds before limits are set. Any limit replaces the ready windows for all jobs.
 UNLIMITED_SHARE = 0.5
 
 
