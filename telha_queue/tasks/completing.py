@@ -11,11 +11,20 @@ from functools import partial
 from typing import Any, NamedTuple, Protocol, TypeVar
 
 from telha_queue._internal._worker import Ending
-from telha_queue.errors import BacklogFull, InvalidArgument, PermissionDenied, ServerUnreachable, StorageError, TooBusy
+from telha_queue.errors import (
+    BacklogFull,
+    InvalidArgument,
+    PermissionDenied,
+    ServerUnreachable,
+    StorageError,
+    TooBusy,
+    UniqueConflict,
+)
 from telha_queue.facade.buffered_reports import commit_with_reports
 from telha_queue.facade.caller_transaction import CallerTransaction
 from telha_queue.facade.connecting import load_run_using
 from telha_queue.facade.postponed_blocks import with_jobs_postponed
+from telha_queue.facade.running_jobs import check_transaction
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.tasks.retry_classification import Permanent
@@ -188,6 +197,7 @@ class CompletingInTransaction(Completing):
         self._open(Transaction(self._commit, self._queue._now_us, self._queue._max_payload_bytes))
 
     def _write(self) -> None:
+        self._abort_on_error(self._check_new_jobs)
         try:
             self._require_transaction()
             self._write_through(self._view)
@@ -196,6 +206,7 @@ class CompletingInTransaction(Completing):
                 raise
 
     async def _write_async(self) -> None:
+        self._abort_on_error(self._check_new_jobs)
         try:
             self._require_transaction()
             await self._lend(self._write_through)
@@ -204,6 +215,13 @@ class CompletingInTransaction(Completing):
                 raise
             if not self._defer(self._status or await asyncio.to_thread(self._ask_elsewhere), error):
                 raise
+
+    def _check_new_jobs(self) -> None:
+        """The commit may run outside the handler's context, which the check needs. This reads nothing."""
+        try:
+            check_transaction(self._view, self._tx._work)
+        except UniqueConflict as conflict:  # permanent, because a retry could repeat rows that the block has committed
+            raise InvalidCompletion(str(conflict)) from None
 
     def _require_transaction(self) -> None:
         """A statement would begin another transaction, which nothing might end."""

@@ -398,6 +398,8 @@ class Gather:
         try:
             yield
         except UniqueConflict as conflict:
+            if conflict.job_id == self._parent.job_id:
+                raise InvalidStep(f"a child of {self._label} has this workflow's unique key; omit that child") from None
             raise InvalidStep(f"a child of {self._label} cannot share a job of another kind: {conflict}") from None
 
     def _replace_purged(self, position: int) -> JobRecord | None:

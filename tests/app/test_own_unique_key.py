@@ -65,14 +65,17 @@ def test_async_block_under_a_timed_key_is_refused(live_app):
         keyed.enqueue(1).result(timeout_secs=60)
 
 
-@pytest.mark.parametrize("method", ["start", "defer"])
-def test_workflow_cannot_start_its_next_run_under_its_own_key(app, method):
+@pytest.mark.parametrize(("method", "error"), [("start", REFUSAL), ("gather", "has this workflow's unique key")])
+def test_workflow_cannot_start_its_next_run_under_its_own_key(app, method, error):
     @app.workflow(max_attempts=1)
     def sync(flow: Flow, page: int) -> None:
-        getattr(flow, method)("next", keyed.spec(page + 1))
+        if method == "start":
+            flow.start("next", keyed.spec(page + 1))
+        else:
+            flow.gather("next", [keyed.spec(page + 1)])
 
     keyed = sync.options(unique=KEY)
-    with app.testing(), pytest.raises(JobFailed, match=r"(?i)unique"):
+    with app.testing(), pytest.raises(JobFailed, match=error):
         keyed.enqueue(1).result(timeout_secs=60)
 
 

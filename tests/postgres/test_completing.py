@@ -481,3 +481,28 @@ def test_next_run_can_follow_the_block_in_its_transaction(app, connect):
     keyed = sync.options(unique=Unique("sync"))
     keyed.enqueue(1)
     assert [job.state for job in run_due(app.queue, app.tasks)] == [JobState.COMPLETED] * 2
+
+
+@pytest.mark.parametrize("form", ["sync", "async", "committed"])
+def test_next_run_under_a_timed_key_is_refused_and_repeats_no_row(app, postgres, connect, ledger, form):
+    @app.task
+    def blocking(page: int) -> None:
+        with connect() as connection, current_job().completing(using=connection) as tx:
+            connection.execute(ledger.insert(page))
+            tx.enqueue_many(app.scope, [keyed.spec(page + 1)])
+            if form == "committed":
+                connection.commit()
+
+    @app.task
+    async def awaiting(page: int) -> None:
+        async with (
+            await psycopg.AsyncConnection.connect(postgres.dsn) as connection,
+            current_job().completing(using=connection) as tx,
+        ):
+            await connection.execute(ledger.insert(page))
+            tx.enqueue_many(app.scope, [keyed.spec(page + 1)])
+
+    keyed = (awaiting if form == "async" else blocking).options(unique=Unique("sync", 3600))
+    with app.worker(), pytest.raises(errors.JobFailed, match=r"Unique\.one_waiting"):
+        keyed.enqueue(1).result(TIMEOUT_SECS)
+    assert ledger.amounts() == ([1] if form == "committed" else [])
