@@ -27,7 +27,8 @@ from functools import partial
 from threading import Event
 from typing import Any
 
-from telha_queue import JobState, Queue
+from telha_queue import JobRecord, JobState, Queue
+from telha_queue.config import WAKE_KIND
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.job import shown_error
 from tests.polling import wait_until
@@ -145,8 +146,14 @@ def _check_queue(queue: Queue) -> list[str]:
         f"a job of kind {job.kind} is {state.name}: {job.payload!r}, {shown_error(job)}"
         for state in (JobState.PENDING, JobState.LEASED, JobState.DEAD)
         for job in queue.list(state=state)
+        if not _is_replaced_wake_job(job)
     ]
     return [*failures, f"fsck found {found}"] if (found := queue.fsck().found) else failures
+
+
+def _is_replaced_wake_job(job: JobRecord) -> bool:
+    """Its worker was killed, and the workflow was retried meanwhile, which has enqueued a wake job with its duties."""
+    return job.kind == WAKE_KIND and job.state is JobState.DEAD and job.replaced_by is not None
 
 
 def _purge(queue: Queue, **filters: Any) -> None:
