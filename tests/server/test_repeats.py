@@ -91,6 +91,7 @@ CASES = {
     "fail_many": ("leased", ANSWERED, lambda c, j, n: c.fail_many([(j, "error")] * n)),
     "finish_many": ("leased", ANSWERED, lambda c, j, n: c.finish_many([], failed=[(j, "error")] * n)[0]),
     "check_leases": ("leased", ANSWERED, lambda c, j, n: c.check_leases([j] * n)),
+    "finished_among": ("dead", ANSWERED, lambda c, j, n: [*c._engine.finished_among([j.key] * n).values()]),
     "operate_many": ("dead", ANSWERED, lambda c, j, n: c.operate_many("retry", [j] * n) * n),
     "transact": ("leased", REFUSED, lambda c, j, n: in_transaction(c, lambda tx: tx.extend(j), n)),
     "transact:retry": ("dead", REFUSED, lambda c, j, n: in_transaction(c, lambda tx: retry_and_cancel(tx, j), n // 2)),
