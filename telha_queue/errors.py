@@ -149,7 +149,8 @@ class UniqueConflict(JobError):
 
     def __init__(self, job_id: UUID, *, state: int, is_caller: bool = False) -> None:
         remedy = (
-            "it is the job that makes this call, so its next run would not be stored; use Unique.one_waiting(key)"
+            "it is the job that makes this call, so its next run would not be stored; use Unique.one_waiting(key), "
+            "or skip the key in job.record.unique_key if no further run is needed"
             if is_caller
             else "if it belongs to another task, put each task's name in its keys"
         )
