@@ -15,6 +15,7 @@ from telha_queue.worker.leasing.stop_reports import report_stop
 from telha_queue.workflows import send_signal
 from tests.compat import (
     stored_arrivals,
+    stored_captures,
     stored_checkpoints,
     stored_clean_up,
     stored_deaths,
@@ -165,6 +166,18 @@ def test_stored_order_of_outcomes_is_replayed(app, has_changed):
         assert "has a different input" in handle.record().last_error
     else:
         assert handle.result(0) == ["b", "timed out", "first", "second"]
+
+
+@pytest.mark.parametrize("app", ["format_1_captures"], indirect=True)
+@pytest.mark.parametrize("items", ["ab", "ba"])
+def test_stored_captured_variables_are_compared(app, items):
+    handle = stored_captures.declare(app, items).handle(app.queue.list(ACME, kinds="shout")[0].job_id)
+    handle.signal("end", True)
+    run_due(app.queue, app.tasks)
+    if items == "ab":
+        assert handle.result(0) == ["A", "B"]
+    else:
+        assert "in another order" in handle.record().last_error
 
 
 @pytest.mark.quick

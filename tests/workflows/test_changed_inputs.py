@@ -8,7 +8,7 @@ from pydantic import create_model
 from telha_queue import JobState
 from telha_queue.worker import JSON, task
 from telha_queue.workflows import replay
-from tests.workflows.harness import Calls, Run, child
+from tests.workflows.harness import Calls, Run, child, finish
 
 pytestmark = pytest.mark.quick
 
@@ -67,6 +67,64 @@ def test_changed_argument_of_an_async_workflow(queue, clock):
 def test_declared_change_does_not_let_calls_exchange_values(queue, clock):
     run = Run(queue, charging(str, "a", "b"))
     assert "in another order" in deploy(run, clock, charging(str, "b", "a", changed="charge")).last_error
+
+
+def capturing(form, *items, pause_after=None):
+    """Return a workflow whose steps have no arguments. It returns each item with the value of its step."""
+
+    def function_for(item):
+        return (lambda item=item: item) if form == "default" else (lambda: item)
+
+    def workflow(flow):
+        pairs = []
+        for item in items[:pause_after]:
+            pairs.append([item, flow.step("charge", function_for(item))])
+        flow.sleep("settle", 1)
+        return pairs + [[item, flow.step("charge", function_for(item))] for item in items[len(pairs) :]]
+
+    async def async_workflow(flow):
+        pairs = []
+        for item in items[:pause_after]:
+            pairs.append([item, await flow.step("charge", function_for(item))])
+        await flow.sleep("settle", 1)
+        return pairs + [[item, await flow.step("charge", function_for(item))] for item in items[len(pairs) :]]
+
+    return async_workflow if form == "async" else workflow
+
+
+@pytest.mark.parametrize("form", ["closure", "default", "async"])
+@pytest.mark.parametrize("pause_after", [1, 2, 3])
+@pytest.mark.parametrize("order", ["abc", "acb", "bac", "bca", "cab", "cba"])
+def test_lambdas_never_complete_with_each_others_values(queue, clock, form, pause_after, order):
+    run = Run(queue, capturing(form, *"abc", pause_after=pause_after))
+    job = deploy(run, clock, capturing(form, *order, pause_after=pause_after))
+    if order[:pause_after] == "abc"[:pause_after]:
+        assert run.result() == [[item, item] for item in order]
+    else:
+        assert "in another order" in job.last_error
+
+
+def test_lambdas_with_a_repeated_item_do_not_exchange_values(queue, clock):
+    run = Run(queue, capturing("closure", *"aab"))
+    assert "in another order" in deploy(run, clock, capturing("closure", *"aba")).last_error
+
+
+def test_function_may_capture_a_variable_that_it_assigns(queue, clock):
+    def workflow(flow):
+        token, values = "", []
+
+        def poll() -> int:
+            nonlocal token
+            token = token or "signed in"
+            return 1
+
+        for _ in range(2):
+            values += [flow.step("poll", poll) for _ in range(2)]
+            flow.sleep("pause", 1)
+        return values
+
+    finish(run := Run(queue, workflow, max_attempts=1), clock)
+    assert run.result() == [1] * 4
 
 
 def model(**fields):

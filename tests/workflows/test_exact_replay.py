@@ -276,8 +276,9 @@ def test_order_that_io_has_changed_gives_the_right_values_or_a_mismatch(queue, c
         assert "StepMismatch" in record.last_error
 
 
+@pytest.mark.parametrize("is_captured", [False, True])
 @pytest.mark.usefixtures("never_stalls")
-def test_queue_that_io_has_reordered_does_not_exchange_items(queue, clock):
+def test_queue_that_io_has_reordered_does_not_exchange_items(queue, clock, is_captured):
     runs, received = [], []
 
     async def flow_function(flow):
@@ -290,16 +291,20 @@ def test_queue_that_io_has_reordered_does_not_exchange_items(queue, clock):
             items.put_nowait(item)
             has_put.set()
 
+        def save(item):
+            return flow.step("save", lambda: item) if is_captured else flow.step("save", lambda item: item, item)
+
         producers = asyncio.gather(*map(produce, "ab"))
         for _ in range(2):
             item = await items.get()
-            received.append((item, await flow.step("save", lambda item: item, item)))
+            received.append((item, await save(item)))
         await flow.sleep("pause", 1)
         await producers
 
     record = finish(Run(queue, flow_function, max_attempts=1), clock)
     assert "StepMismatch" in record.last_error
-    assert received == [("a", "a"), ("b", "b")]
+    assert received[:2] == [("a", "a"), ("b", "b")]
+    assert len(received) == 2 + is_captured  # only the second lambda shows that the first had no new token
 
 
 def test_pool_that_io_has_reordered_does_not_exchange_the_items_of_lambdas(queue, clock, monkeypatch):

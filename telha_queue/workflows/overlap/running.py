@@ -115,7 +115,9 @@ class Running:
 
     def _begin_step(self, request: Request) -> Step:
         call = self._replay.caller = request.call
-        return request.context.run(self._replay.begin, "step", call.name, call.digest or "", call.arguments)
+        return request.context.run(
+            self._replay.begin, "step", call.name, call.digest or "", call.arguments, call.captured
+        )
 
     def _start(self, request: Request) -> None:
         """Scoped sessions and anyio's cancel scopes belong to one task, so until steps overlap, it is the caller's."""
