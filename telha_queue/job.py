@@ -21,7 +21,7 @@ ID_BYTES = 16
 LAST_ID = b"\xff" * ID_BYTES
 """Greater than every job id."""
 ANY_JOB = LAST_ID
-"""Stands for all jobs in a wait, on an engine with the capability `reads_finished`."""
+"""Matches all jobs in a wait, on an engine with the capability `reads_finished`."""
 POSITION_BYTES = 8 + ID_BYTES
 KEY_BYTES = 58
 """Size of a job key: scope, state, priority, created_at and id."""

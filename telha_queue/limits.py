@@ -102,6 +102,6 @@ class WaitReason(NamedTuple):
     limit: str | None = None
     """The name of the limit, for the reasons of one."""
     until: int | None = None
-    """When the reason ends by itself, if that is known, in microseconds since the Unix epoch."""
+    """When the reason expires, if that is known, in microseconds since the Unix epoch."""
     jobs: tuple[UUID, ...] = ()
     """The jobs that must end first, for "dependencies" and "ordered", or the first that "cost" keeps room for."""

@@ -124,7 +124,7 @@ class Membership:
         self._origins: dict[Place, _Origin | None] = {}
 
     def refuse_retry(self, job: JobRecord) -> str | None:
-        """A dead job must not run if another has taken its place, or if its workflow has stopped it for good."""
+        """A dead job must not run if another has taken its place, or if its workflow has stopped it permanently."""
         if was_replaced(job):
             return REPLACED
         if (place := place_of(job)) is None or is_deferred(job):

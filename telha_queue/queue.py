@@ -1470,7 +1470,7 @@ class Queue(QueueBase):
         self, lease: JobRecord | Lease, delay_us: int, limit: str | None, may_hold: MayHold | None
     ) -> JobRecord:
         name = None if limit is None else check_limit.limit_name(limit)
-        # An engine that throttles by itself also chooses the end of the cooldown.
+        # An engine with its own `throttle` also chooses the end of the cooldown.
         now_us = self._now_us() if self._engine.capabilities.throttles else self._exact_now_us()
         return throttle(self._engine, token(lease), delay_us, name, may_hold, now_us)
 

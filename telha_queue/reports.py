@@ -232,7 +232,7 @@ class Pause(NamedTuple):
     actor: str = ""
     """Who requested the pause, if specified."""
     until: int | None = None
-    """When the pause ends by itself, or None if it lasts until it is resumed."""
+    """When the pause expires, or None if it lasts until it is resumed."""
 
 
 class WorkerSchedule(NamedTuple):

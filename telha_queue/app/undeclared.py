@@ -1,4 +1,4 @@
-"""Stands in for a task that a producer names by its kind, without importing it."""
+"""A proxy for a task that a producer names by its kind, without importing it."""
 
 from __future__ import annotations
 

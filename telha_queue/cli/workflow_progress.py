@@ -1,6 +1,6 @@
 """The `source.progress` of an exported workflow: its rows, its deferred jobs and the children that it waits for.
 
-The line is complete by itself, because a filter may omit the lines of those jobs. A copy is parked until the rest is
+The line is self-contained, because a filter may omit the lines of those jobs. A copy is parked until the rest is
 written; see import_outcomes.py. Those writes can be repeated.
 """
 

@@ -129,7 +129,7 @@ def _step_row(step: workflows.StepStatus) -> tables.Row:
 
 
 def _step_rows(steps: list[workflows.StepStatus]) -> list[tables.Row]:
-    """What a request has told the model precedes its row, below the previous step if there is one."""
+    """A request's input to the model precedes its row, below the previous step if there is one."""
     rows = [tables.Row(())]
     for step in steps:
         if (reply := step.agent.reply) is not None:

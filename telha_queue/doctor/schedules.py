@@ -24,7 +24,7 @@ Name = tuple[Scope, str]
 
 
 class Survey(NamedTuple):
-    """The schedules that create no jobs although nobody has paused them."""
+    """The schedules that create no jobs although they are not paused."""
 
     stopped: list[Name]
     overdue_us: int

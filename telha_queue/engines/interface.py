@@ -98,7 +98,7 @@ class Capabilities(NamedTuple):
     native_keeper: bool = False
     """`renewer` is supported, so a native thread can renew leases on the system clock without the GIL."""
     wakes_when_due: bool = False
-    """`wait_ready` returns by itself when a job that was delayed at the time of the ticket becomes due."""
+    """`wait_ready` also returns when a job that was delayed at the time of the ticket becomes due."""
     remote: bool = False
     """Another process owns the store and reaps its expired leases, so workers need no reaper or permission to reap."""
     networked: bool = False

@@ -88,7 +88,7 @@ class AsyncpgSession(Session):
         """Notice the end of the transaction or of a savepoint, even if another begins before our next statement."""
         if logged.query not in (RELEASE_SAVEPOINT, UNDO_SAVEPOINT) and _ENDING_COMMAND.match(logged.query):
             self._saw_end = True
-        if self._had_begun and _BEGIN_COMMAND.match(logged.query):  # an end that was already under way is not logged
+        if self._had_begun and _BEGIN_COMMAND.match(logged.query):  # an end that was already in progress is not logged
             self._saw_end = True
 
     def _require_current(self) -> None:

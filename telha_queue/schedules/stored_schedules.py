@@ -36,7 +36,7 @@ from telha_queue.tasks.retry_classification import Permanent, Released, Retry
 from telha_queue.tasks.task import AnyTask, task
 
 RETRY_SECS = 5
-"""The delay after an error that passes by itself, such as a full backlog. The usual backoff would grow to an hour."""
+"""The delay after a transient error, such as a full backlog. The usual backoff would grow to an hour."""
 _MAX_RUNS = 100
 """Missed ticks that one transaction enqueues. The successor is due at once if more remain."""
 

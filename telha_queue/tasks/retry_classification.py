@@ -35,7 +35,7 @@ _Delay = float | timedelta | str | bytes | None
 
 
 class _Default(int):
-    """A default delay that can be told from the same number given explicitly."""
+    """A default delay that can be distinguished from the same number given explicitly."""
 
 
 _NO_DELAY, _THROTTLE_SECS = _Default(0), _Default(30)

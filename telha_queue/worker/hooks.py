@@ -153,7 +153,7 @@ class Lifespan:
         self._stack: ExitStack | None = None
         self.resources = NO_RESOURCES
         self.is_broken = False
-        """True if a resource has closed by itself."""
+        """True if a resource has closed unexpectedly."""
 
     def open(self) -> None:
         """Open the resources in order, unless they are open. If one fails, close the others and raise ConfigError."""

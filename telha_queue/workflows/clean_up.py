@@ -123,7 +123,7 @@ def _last_cancelled_lease(job: JobRecord) -> tuple[int, int] | None:
 
 
 def _ttl_us(caller: Job) -> int:
-    """A cancellation erases the lease's own TTL, so that of this worker stands in for it."""
+    """A cancellation erases the lease's own TTL, so this worker's TTL is used instead."""
     return caller.record.lease_ttl_us or 0
 
 

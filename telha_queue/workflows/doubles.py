@@ -24,7 +24,7 @@ def mock_of(function: object) -> Any:
 
 
 class DoubleFormat:
-    """Stands in for a `TypedFormat`. A mock has no return annotation, so it keeps the values that JSON would change."""
+    """Replaces a `TypedFormat`. A mock has no return annotation, so it keeps the values that JSON would change."""
 
     has_sets = False
     calls_functions = True  # its values must not be cached

@@ -96,8 +96,8 @@ def to_message(job: JobRecord, delivery_tag: int) -> RawMessage:
 def _payload(message: RawMessage, limit_bytes: int) -> bytes:
     """Encode a message, compressing its body if only escapes or base64 make it exceed the limit.
 
-    This is kombu's own compression, so any kombu consumer can read the result. A body that is too large by itself
-    is left to be rejected, so that test data that compresses well does not hide the limit.
+    This is kombu's own compression, so any kombu consumer can read the result. A body that is too large even without
+    escapes is left to be rejected, so that compressible test data does not hide the limit.
     """
     payload: bytes = json.dumps(message, separators=(",", ":")).encode()
     if len(payload) <= limit_bytes or message["headers"].get("compression"):

@@ -173,6 +173,6 @@ class Runs:
 
 
 def require_inactive(flow: AsyncFlow, run: Run, run_id: str | None) -> None:
-    """Halt if two runs at once have one id, since their operations could not be told apart."""
+    """Halt if two runs at once have one id, since their operations would be indistinguishable."""
     if run.is_active:
         flow._replay.halt(InvalidStep(f"two agent runs at once have the run_id {run_id!r}; give each its own, or none"))

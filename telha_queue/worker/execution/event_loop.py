@@ -309,7 +309,7 @@ class EventLoop(LoopThread, Generic[T, R]):
 
     `on_done` receives the handler's result, or None if it was cancelled. `on_hang` is called if the handler is still
     running CANCEL_TIMEOUT_SECS after cancellation. `after_done` follows one or more calls of `on_done`, before any
-    other handler continues, and is told whether no handler remains. All three run on the loop.
+    other handler continues, and its argument is True if no handler remains. All three run on the loop.
     """
 
     def __init__(

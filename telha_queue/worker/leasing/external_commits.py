@@ -47,8 +47,8 @@ def unless_committed(outcome: Outcome) -> Outcome:
 def complete_deferred(job: Job) -> JobRecord:
     """Write the block of a job whose ending is `DEFERRED`.
 
-    Raises InvalidArgument if one of its operations is rejected. That fails the job for good, as a rejected result does,
-    so its rows are not repeated. A full backlog only postpones the block's new jobs.
+    Raises InvalidArgument if one of its operations is rejected. That fails the job permanently, as a rejected result
+    does, so its rows are not repeated. A full backlog only postpones the block's new jobs.
     """
     completion = job._completion
     assert completion is not None

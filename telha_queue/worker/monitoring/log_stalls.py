@@ -1,4 +1,4 @@
-"""Detects a stalled log, such as a pipe that nobody reads. A log call then blocks its thread without any error.
+"""Detects a stalled log, such as a pipe that is not read. A log call then blocks its thread without any error.
 
 The outcome writer times its log calls, because no outcome is stored while one of them blocks. The times are kept for
 the whole process, whose workers all share one logger.

@@ -53,7 +53,7 @@ def _join_new_group() -> int:
 
 
 def kill_group_on_close(group: int, pipe: int) -> None:
-    """Have the kernel, or a shell outside Linux, kill a process group once a pipe is closed. Nobody may write to it.
+    """Have the kernel, or a shell outside Linux, kill a process group once a pipe is closed. It must stay empty.
 
     Unlike a thread, this also works while a handler holds the GIL.
     """
