@@ -15,7 +15,7 @@ from uuid import UUID
 
 from telha_queue._internal._codec import JobRecord as JobRecord
 from telha_queue.errors import JobError
-from telha_queue.scope import Scope
+from telha_queue.scope import SCOPE_BYTES, Scope
 
 ID_BYTES = 16
 LAST_ID = b"\xff" * ID_BYTES
@@ -250,6 +250,7 @@ class Unique(NamedTuple):
 UNTIL_LEASED = 1
 UNTIL_DONE = 2
 UNTIL = {"leased": UNTIL_LEASED, "done": UNTIL_DONE}
+UNTIL_NAMES = {number: name for name, number in UNTIL.items()}
 
 # Values of `Unique.on_conflict` in the engine interface.
 RETURN, RAISE, REPLACE, COALESCE, DEBOUNCE = range(5)
@@ -261,6 +262,7 @@ REPLACED_PREFIX = "replaced by "
 # Stored values of `dependency_policy`, which decides what happens to a job when one of its dependencies dies.
 HOLD, CANCEL, PROCEED = range(3)
 POLICIES = {"hold": HOLD, "cancel": CANCEL, "proceed": PROCEED}
+POLICY_NAMES = {number: name for name, number in POLICIES.items()}
 
 MAX_DEPENDENCIES = 1000
 BATCH_REFERENCE_PREFIX = b"\xff" * 12
@@ -293,6 +295,11 @@ def listed_at(job: JobRecord) -> int:
 def position_at(at_us: int, job_id: bytes = bytes(ID_BYTES)) -> bytes:
     """Encode a position in a newest-first listing. Positions compare as bytes, by time and then by id."""
     return at_us.to_bytes(POSITION_BYTES - ID_BYTES) + job_id
+
+
+def scope_and_id(key: bytes) -> tuple[bytes, bytes]:
+    """Return the parts of a job's key that never change."""
+    return key[:SCOPE_BYTES], key[-ID_BYTES:]
 
 
 def position_of(job: JobRecord) -> bytes:

@@ -13,7 +13,7 @@ from telha_queue.data import STEPS_PREFIX, family_prefix, row_key
 from telha_queue.engines.interface import DataWrite, JobRecords, JobUpdate, NewJob, TransactionResult
 from telha_queue.errors import InvalidArgument, PayloadTooLarge, short_repr
 from telha_queue.facade import arguments as check
-from telha_queue.job import UNTIL, JobRecord, JobSpec, Lease, Unique
+from telha_queue.job import UNTIL_NAMES, JobRecord, JobSpec, Lease, Unique
 from telha_queue.model.fences import fence
 from telha_queue.model.postponed_rows import PAYLOADS_FAMILY
 from telha_queue.model.transitions import Command, Operation
@@ -76,8 +76,7 @@ def fence_update(lease: JobRecord | Lease, resets_attempts: bool = False) -> Job
 
 def recorded_unique(command: Command) -> Unique | None:
     """Return the `unique` from which `outcome_command` has made a command."""
-    names = {number: name for name, number in UNTIL.items()}
-    return Unique(command.worker_id, names.get(command.lease_generation, "")) if command.worker_id else None
+    return Unique(command.worker_id, UNTIL_NAMES.get(command.lease_generation, "")) if command.worker_id else None
 
 
 def progress_update(lease: JobRecord | Lease, fraction: float, text: str | None, ttl_us: int = 0) -> JobUpdate:

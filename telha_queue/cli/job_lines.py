@@ -17,7 +17,7 @@ from telha_queue.cli.import_outcomes import Outcome, death_of
 from telha_queue.config import ADMITTED_HEADER, SCHEDULE_KIND
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.facade.arguments import error_text
-from telha_queue.job import FINISHED_STATES, UNTIL, JobRecord, JobSpec, JobState, shown_error
+from telha_queue.job import FINISHED_STATES, UNTIL, UNTIL_NAMES, JobRecord, JobSpec, JobState, shown_error
 from telha_queue.render import describe, parse, scopes
 from telha_queue.render.text import iso_time
 from telha_queue.scope import Scope
@@ -257,8 +257,7 @@ def _bytes_field(name: str, data: bytes) -> dict[str, str]:
 def _unique_field(job: JobRecord, now_us: int) -> dict[str, Any] | None:
     if job.unique_key is None or job.unique_until is None:
         return None
-    for word, number in UNTIL.items():
-        if job.unique_until == number:
-            return {"key": job.unique_key, "until": word}
+    if job.unique_until in UNTIL_NAMES:
+        return {"key": job.unique_key, "until": UNTIL_NAMES[job.unique_until]}
     left_us = job.unique_until - now_us
     return {"key": job.unique_key, "until": left_us / 1_000_000} if left_us > 0 else None

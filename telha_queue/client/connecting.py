@@ -33,9 +33,6 @@ _ADDRESS = re.compile(r"unix:.+|[^/\s]+:[0-9]{1,5}", re.ASCII)
 class RemoteQueue(Queue):
     """A queue owned by a server."""
 
-    is_reaped = True
-    """The server runs the reaper."""
-
     def _limit_close(self, wait_secs: float) -> None:
         cast(ServerEngine, self._engine).transport.closes_by = time.monotonic() + wait_secs
 

@@ -44,8 +44,18 @@ from telha_queue.engines.interface import (
 from telha_queue.errors import InvalidType, JobError, JobNotFound, NotEnded, PayloadTooLarge, UnsupportedByEngine
 from telha_queue.facade import arguments as check
 from telha_queue.facade.tickets import TICKET_BITS
-from telha_queue.job import ID_BYTES, KEY_BYTES, DeadJob, JobRecord, JobState, LeaseStatus, ReapReport, position_at
+from telha_queue.job import (
+    KEY_BYTES,
+    DeadJob,
+    JobRecord,
+    JobState,
+    LeaseStatus,
+    ReapReport,
+    position_at,
+    scope_and_id,
+)
 from telha_queue.model.fences import is_fence
+from telha_queue.model.record import PROGRESS_SCALE
 from telha_queue.model.transitions import COMMAND_FIELDS, Command, Operation
 from telha_queue.queue import Queue
 from telha_queue.reports import (
@@ -60,7 +70,7 @@ from telha_queue.reports import (
     SnapshotReport,
     WorkerInfo,
 )
-from telha_queue.scope import SCOPE_BYTES, Scope, scope_as_stored
+from telha_queue.scope import Scope, scope_as_stored
 from telha_queue.transaction import recorded_unique
 from telha_queue.wire import messages
 from telha_queue.wire.features import ERASE_FEATURE, OUTCOMES_FEATURE, PROGRESS_FEATURE, RESULTS_FEATURE
@@ -71,7 +81,6 @@ from telha_queue.wire.values import actor_and_reason, kinds_message, lease_messa
 from telha_queue.wire.workers import worker_message, worker_of
 
 _RPC_NAMES = {operation: operation.name.title().replace("_", "") for operation in Operation}
-_PROGRESS_SCALE = 1_000_000
 _ACCEPT_LATE = "accept_if_unclaimed"
 _MAX_CACHED_SCOPES = 1024
 _NO_JOB = bytes(16)
@@ -332,13 +341,13 @@ class ServerEngine(Engine):
         return super().finished_among(keys)
 
     def _read_finished(self, keys: Sequence[bytes]) -> dict[int, JobRecord | None]:
-        wanted = [*map(_identity, keys)]
+        wanted = [*map(scope_and_id, keys)]
         jobs = [messages.JobId(scope=_scope_message(scope), job_id=job_id) for scope, job_id in wanted]
         reply = self.transport.call("FinishedAmong", messages.FinishedAmongRequest(jobs=jobs))
         found: dict[tuple[bytes, bytes], JobRecord | None] = {
             (each.scope.key, each.job_id): None for each in reply.unreadable
         }
-        found.update((_identity(job.key), job) for job in self.jobs_of(reply.jobs))
+        found.update((scope_and_id(job.key), job) for job in self.jobs_of(reply.jobs))
         return {index: found[each] for index, each in enumerate(wanted) if each in found}
 
     def load_payload(self, job_id: bytes) -> bytes:
@@ -729,11 +738,6 @@ def scope_of_job(queue: Queue, job_id: UUID) -> Scope:
     return scope_of(engine.transport.call("ScopeOfJob", messages.JobId(job_id=check.uuid_bytes(job_id))))
 
 
-def _identity(key: bytes) -> tuple[bytes, bytes]:
-    """Return the parts of a job's key that never change: its scope and its id."""
-    return key[:SCOPE_BYTES], key[-ID_BYTES:]
-
-
 def _counts_request(scope: bytes | None, kinds: Kinds = None) -> Any:
     return messages.CountsRequest(scope=_scope_message(scope), kinds=kinds_message(kinds))
 
@@ -799,7 +803,7 @@ def _update_request(token: LeaseToken, command: Command) -> Any:
     if command.operation is Operation.FAIL:
         return _failure(lease, FailureInfo.of(command))
     if command.operation is Operation.PROGRESS:
-        fields = {"fraction": command.progress / _PROGRESS_SCALE, "text": command.detail, "ttl_us": command.ttl_us}
+        fields = {"fraction": command.progress / PROGRESS_SCALE, "text": command.detail, "ttl_us": command.ttl_us}
     else:
         fields = {name: getattr(command, name) for name in COMMAND_FIELDS[command.operation]}
     if "ttl_us" in fields:

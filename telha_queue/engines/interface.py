@@ -25,7 +25,6 @@ from telha_queue.engines.long_filter import LongFilter
 from telha_queue.errors import CorruptRecord, JobNotFound, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import (
     FINISHED_STATES,
-    ID_BYTES,
     LAST_ID,
     Cause,
     Exact,
@@ -34,12 +33,13 @@ from telha_queue.job import (
     LeaseStatus,
     ReapReport,
     Recovered,
+    scope_and_id,
 )
 from telha_queue.job import JobRecords as JobRecords
 from telha_queue.job import Outcomes as Outcomes
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.reports import Changes, EraseReport, FsckReport, Pause, Setting, SnapshotReport, WorkerInfo
-from telha_queue.scope import SCOPE_BYTES, Scope
+from telha_queue.scope import Scope
 
 MAX_LEASE_BYTES = 2**40  # larger than any batch, so effectively unlimited
 UNFENCED = frozenset({Operation.RETRY, Operation.CANCEL, Operation.RESCHEDULE})
@@ -411,7 +411,7 @@ class Engine(Protocol):
         found: dict[int, JobRecord | None] = {}
         by_job: dict[tuple[bytes, bytes], builtins.list[int]] = {}
         for index, key in enumerate(keys):
-            by_job.setdefault((key[:SCOPE_BYTES], key[-ID_BYTES:]), []).append(index)
+            by_job.setdefault(scope_and_id(key), []).append(index)
         for (scope, job_id), indexes in by_job.items():
             try:
                 if (record := self.get(scope, job_id)).state in FINISHED_STATES:

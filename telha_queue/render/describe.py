@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from telha_queue.facade import framework_tasks
 from telha_queue.facade.row_text import error_line as error_line
-from telha_queue.job import UNTIL, DeadJob, JobEvent, JobRecord, JobState, dead_reason_label, shown_error
+from telha_queue.job import UNTIL_NAMES, DeadJob, JobEvent, JobRecord, JobState, dead_reason_label, shown_error
 from telha_queue.render import scopes, tracebacks
 from telha_queue.render.parse import STATUSES
 from telha_queue.render.text import age, clipped, duration, plural, size, timestamp
@@ -142,8 +142,7 @@ def fields(
 
 def _until(lifetime: int) -> str:
     """Describe the lifetime of a unique key."""
-    words = {number: f"it is {word}" for word, number in UNTIL.items()}
-    return f"until {words.get(lifetime) or timestamp(lifetime)}"
+    return f"until it is {UNTIL_NAMES[lifetime]}" if lifetime in UNTIL_NAMES else f"until {timestamp(lifetime)}"
 
 
 def payload_summary(payload: bytes) -> str:

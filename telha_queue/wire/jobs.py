@@ -9,7 +9,16 @@ from uuid import UUID
 from telha_queue._internal._wire import pack_jobs, unpack_jobs
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.errors import InvalidArgument, JobError
-from telha_queue.job import BATCH_REFERENCE_PREFIX, CONFLICTS, POLICIES, UNTIL, JobRecord, JobSpec, Unique, unpack_ids
+from telha_queue.job import (
+    BATCH_REFERENCE_PREFIX,
+    CONFLICTS,
+    POLICY_NAMES,
+    UNTIL_NAMES,
+    JobRecord,
+    JobSpec,
+    Unique,
+    unpack_ids,
+)
 from telha_queue.wire import messages
 from telha_queue.wire.status_codes import error_of, problem_of
 from telha_queue.wire.values import job_id_of, scope_message, secs_of
@@ -32,8 +41,6 @@ _CONVERTED_FIELDS = {
 }
 _COPIED_FIELDS = [field.name for field in messages.Job.DESCRIPTOR.fields if field.name not in _CONVERTED_FIELDS]
 """Fields copied unchanged from a record to a message."""
-_POLICY_NAMES = {index: name for name, index in POLICIES.items()}
-_UNTIL_NAMES = {index: name for name, index in UNTIL.items()}
 _CONFLICT_NAMES = {index: name for name, index in CONFLICTS.items()}
 
 
@@ -161,7 +168,7 @@ def new_job_message(job: NewJob) -> Any:
         message.headers.add(name=name, value=value)
     if job.depends_on is not None:
         message.depends_on.extend(unpack_ids(job.depends_on))
-        message.dependency_policy = _POLICY_NAMES[job.dependency_policy]
+        message.dependency_policy = POLICY_NAMES[job.dependency_policy]
     if job.unique is not None:
         key, until, on_conflict = job.unique
         message.unique.key = key
@@ -169,7 +176,7 @@ def new_job_message(job: NewJob) -> Any:
         if job.max_wait_us:
             message.unique.max_wait_us = job.max_wait_us
         if unique_us is None:
-            message.unique.until = _UNTIL_NAMES[until]
+            message.unique.until = UNTIL_NAMES[until]
         else:
             message.unique.until_us = unique_us
     return message
