@@ -76,7 +76,7 @@ class StoredGather(NamedTuple):
             or not (type(name) is str and type(generation) is int and 0 <= generation < 2**64)
         ):
             return None
-        name = name.partition("\n")[0]  # a suffix excludes older releases
+        name = name.partition("\n")[0]  # without the flags that `encode_step` appends
         flags = "shares" in fields, "ended_at" in fields, "error" in fields
         return StoredGather(number, name, generation, children, enqueued, completed, *flags)
 

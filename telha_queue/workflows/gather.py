@@ -43,7 +43,7 @@ from telha_queue.workflows.waits import deadline_of
 _ROW_DIGESTS = 32
 """Few enough for any `max_payload_bytes` in which a step fits."""
 _UNKNOWN = bytes(DIGEST_BYTES)
-"""The digest of a child that release 0.2.0 has enqueued."""
+"""Replaces a missing digest. A gather that release 0.2.0 stored has none."""
 _MAX_ERROR_CHARACTERS = 1000
 _FEW_CHILDREN = 900
 """This many children, or their results, fit in the transaction that suspends or ends their step."""
@@ -98,10 +98,7 @@ class Gather:
             self._load(len(specs))
         else:
             until = None if self._timeout_secs is None else deadline_of(step, "timeout_secs", self._timeout_secs)
-            excludes = step.excludes_0_2 or self._is_partial or until is not None or step.type != "gather"
-            self.step = step._replace(
-                children=len(specs), generation=new_generation(), until=until, excludes_0_2=excludes
-            )
+            self.step = step._replace(children=len(specs), generation=new_generation(), until=until)
         if not self.step.shares and any(spec.unique is not None for spec in specs):
             self.step = self.step._replace(shares=True)
         indexes = match_children(digests, [*map(self._stored_digests.get, range(step.enqueued))])
@@ -186,9 +183,9 @@ class Gather:
                 tx.enqueue_many(self._parent.scope, [counter(self._parent, step)])
 
     def _recheck_secs(self) -> float:
-        """Return the longest suspension, which lets the workflow read results before an older release purges them.
+        """Return the longest suspension, which lets the workflow store each result before `purge_after_secs`.
 
-        A reaper that applies `purge_completed_after_secs` keeps uncollected children, so that setting needs no replays.
+        Otherwise the gather's children would outlast that age, and a job that it only shares could be purged unread.
         """
         return min(RECHECK_SECS, self._replay.queue.config.purge_after_secs / 2 or RECHECK_SECS)
 

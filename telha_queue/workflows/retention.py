@@ -61,7 +61,7 @@ def _purge_page(job: Job, excess: dict[str, int], *, archived: bool) -> bool:
 
 
 def _keep_key(job: Job, signal: JobRecord) -> None:
-    """Write the receipt of a signal that release 0.2.0 has delivered."""
+    """Write a signal's receipt if it is missing. Release 0.2.0 stored none."""
     if (workflow := recipient(signal)) is None or (key := key_of(signal, workflow)) is None:
         return
     rows = Rows(job.queue, job.scope, workflow)

@@ -1,20 +1,29 @@
-"""The idempotency keys of signals. A *receipt*, a row of the workflow, keeps a key once the signal's job is purged."""
+"""The idempotency keys of signals. A *receipt*, a row of the workflow, keeps a key once the signal's job is purged.
+
+An *unscoped* key is the sender's own, without the workflow's id. The signals that release 0.2.0 stored have those.
+"""
 
 from __future__ import annotations
 
 import os
 import struct
 from collections.abc import Iterator
+from contextlib import suppress
 from hashlib import sha256
 from itertools import chain, islice
+from typing import TYPE_CHECKING
 from uuid import UUID
 
 from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES, SIGNAL_KIND, QueueConfig
-from telha_queue.errors import IdempotencyConflict
+from telha_queue.errors import IdempotencyConflict, JobNotFound, PermissionDenied, UnsupportedByEngine
 from telha_queue.job import JobRecord, JobSpec
 from telha_queue.membership import IMPORTED_HEADER, workflow_id_of
 from telha_queue.model.workflow_rows import Rows
+from telha_queue.scope import Scope
 from telha_queue.workflows.inputs import child_digest
+
+if TYPE_CHECKING:
+    from telha_queue.render.source import Source
 
 _RECEIPT = struct.Struct(">16s8sQ")
 """The id and digest of the signal's job, and when its key expires, or 0."""
@@ -32,7 +41,7 @@ def signal_key(job_id: UUID, key: str) -> str:
 
 
 def key_of(signal: JobRecord, workflow: UUID) -> str | None:
-    """Return a signal's key as `signal_key` does. Release 0.2.0 stores the sender's key as it is."""
+    """Return a signal's key as `signal_key` does, even if it is stored unscoped."""
     key = signal.idempotency_key
     return key if key is None or key.startswith(f"signal to {workflow}") else signal_key(workflow, key)
 
@@ -40,6 +49,22 @@ def key_of(signal: JobRecord, workflow: UUID) -> str | None:
 def recipient(job: JobRecord) -> UUID | None:
     """Return the workflow to which a job carries a signal, if any."""
     return workflow_id_of(job) if job.kind == SIGNAL_KIND else None
+
+
+def find_unscoped(queue: Source, scope: Scope, job_id: UUID, spec: JobSpec) -> JobRecord | None:
+    """Return the same signal if it is stored with an unscoped key, which `spec` must have.
+
+    A sender may lack the permission to read, so this attempts an enqueue that can only return a duplicate.
+    """
+    try:
+        return queue.enqueue(scope, **spec._replace(depends_on=[UUID(int=0)])._asdict())
+    except IdempotencyConflict as conflict:
+        with suppress(PermissionDenied, UnsupportedByEngine, JobNotFound):
+            if recipient(queue.get(scope, conflict.job_id)) == job_id:
+                raise
+    except JobNotFound:
+        pass
+    return None
 
 
 def encode_receipt(signal: JobRecord, config: QueueConfig) -> bytes:

@@ -27,9 +27,8 @@ from telha_queue.tasks.codecs import JSON
 from telha_queue.tasks.codecs.numpy_values import from_numpy
 from telha_queue.tasks.codecs.typed import explain, format_of
 from telha_queue.workflows.control import deliver
-from telha_queue.workflows.older_releases import sent_by_0_2
 from telha_queue.workflows.ordered_sets import sort_key
-from telha_queue.workflows.signal_keys import has_imported_receipt, has_receipt, signal_key
+from telha_queue.workflows.signal_keys import find_unscoped, has_imported_receipt, has_receipt, signal_key
 from telha_queue.workflows.signal_values import encode_signal
 from telha_queue.workflows.values import fields_of
 
@@ -70,7 +69,7 @@ def send_signal(
     key = None
     if idempotency_key is not None:
         key = signal_key(job_id, check.name("idempotency_key", idempotency_key, MAX_IDEMPOTENCY_KEY_BYTES))
-        if earlier := sent_by_0_2(queue, scope, job_id, spec._replace(idempotency_key=idempotency_key)):
+        if earlier := find_unscoped(queue, scope, job_id, spec._replace(idempotency_key=idempotency_key)):
             return earlier
     with suppress(PermissionDenied, UnsupportedByEngine):
         is_repeated = key is not None and (

@@ -45,7 +45,7 @@ def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
             spec = JobSpec._make(spec)
         if step_type == "defer":
             spec = _deferred(workflow, name, scope, spec)
-    step = replay.begin(step_type, name, spec_digest(spec).hex(), spec_call([spec]))._replace(excludes_0_2=True)
+    step = replay.begin(step_type, name, spec_digest(spec).hex(), spec_call([spec]))
     replay.raise_stored(step)
     with replay.halting():
         if step_type == "defer":

@@ -1,4 +1,4 @@
-"""Runs programs (see `programs`) one job at a time. Release 0.2.0 can run it too, without output.
+"""Runs programs (see `programs`) one job at a time. The previous release can run it too.
 
 As a script, it opens the given directory, and takes one turn for each `Run` that it reads as a line of JSON.
 """
@@ -259,7 +259,7 @@ def take_turn(current, run_jobs=run_one_job):
     global run
     run = current
     workflow = async_program if run.is_async else sync_program
-    if run.job_id is None:  # a set excludes 0.2.0, so pass only those that the program uses
+    if run.job_id is None:  # a set marks every later step, so pass only those that the program uses
         customers = {"ann", "bob", "cy"} if "customers" in run.source else None
         ids = numbers() if "ids" in run.source else None
         run.job_id = str(workflow.options(max_attempts=run.max_attempts).enqueue(customers, ids, None).job_id)

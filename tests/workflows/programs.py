@@ -22,7 +22,7 @@ class Grammar(NamedTuple):
     compound: list[str]
 
 
-PORTABLE = Grammar(
+BASIC = Grammar(
     simple=[
         "see(await flow.step({name}, echo, {label}))",
         "see(await flow.step({name}, echo, 'poll'))",
@@ -46,11 +46,10 @@ PORTABLE = Grammar(
         "try:\n{block}\nfinally:\n{block}",
     ],
 )
-"""What release 0.2.0 also replays correctly."""
 
 FULL = Grammar(
     simple=[
-        *PORTABLE.simple,
+        *BASIC.simple,
         "see([*(await flow.step({name}, team, {label})).members])",
         "see(await flow.gather({name}, [child.spec({label}, each) for each in customers]))",
         "see(await flow.wait('review', Review))",
@@ -66,13 +65,13 @@ FULL = Grammar(
         *["if again: await flow.restart(again())"] * 2,
     ],
     failing=[
-        *PORTABLE.failing,
+        *BASIC.failing,
         "await flow.step({name}, fail, {label}, 'outage')",
         "await flow.first({name}, [child.spec({label}, 'dead')] * 2)",
         "await flow.gather({name}, [JobSpec('idle')], timeout_secs=0.02)",
     ],
     compound=[
-        *PORTABLE.compound,
+        *BASIC.compound,
         "for item in customers:\n{block}",
         "for item in await flow.step({name}, names, {label}):\n{block}",
         "try:\n{risky}\nexcept Exception as error:\n    see(details(error))\n{block}",

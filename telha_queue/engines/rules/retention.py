@@ -76,7 +76,7 @@ def may_purge_sooner(job: RecordFields | JobRecord) -> bool:
     """Whether `purge_completed_after_secs` applies to a job. ext/ops/archive.hpp has the same rule.
 
     A tick's key keeps it from running twice, and a restore needs delivered signals. The workers that rely on such jobs
-    consult only `purge_after_secs`, as earlier releases must.
+    consult only `purge_after_secs`.
     """
     header_names = job.headers[::2] if isinstance(job.headers, tuple) else job.headers or ()
     return job.state == JobState.COMPLETED and job.kind not in CONTROL_KINDS and TICK_HEADER not in header_names
