@@ -27,7 +27,8 @@ def manage_connections(job: Job) -> AbstractContextManager[None] | AbstractAsync
     """Middleware for the tasks and workflows of an `App`, or of a `Worker`, that use Django's ORM.
 
     A worker applies it, outside all other middleware, if `django.setup()` has run by the time the worker starts. List
-    it in `middleware` only to choose another position.
+    it in `middleware` to choose another position, or to apply it in `App.testing`. There, an async job would otherwise
+    leave a connection open, which keeps a test runner from dropping its database.
 
     Before and after each job, it closes the connections that are broken, older than CONN_MAX_AGE, or not in their
     configured autocommit mode. It also clears the query log that DEBUG keeps. It sends neither `request_started` nor
