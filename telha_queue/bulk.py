@@ -10,7 +10,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
-from itertools import islice
+from itertools import groupby, islice
 from typing import NamedTuple
 from uuid import UUID
 
@@ -171,9 +171,7 @@ class Bulk:
         self._through = None if through is None else self._read_cursor("through", through)
         self._groups: dict[tuple[Scope, str], int] = {}
         self._first: list[JobRecord] = []
-        reader = GatherReader.of_engine(engine)
-        self._steps = reader.steps
-        self._matches = partial(selection.matches, reader=reader)
+        self._reader = GatherReader.of_engine(engine)
         self._postponed = Data(postponed_rows.JOBS_FAMILY, engine)
         self._refuse = _refusal_rule(action, which)
         self._reasons: Counter[str] = Counter()
@@ -181,7 +179,7 @@ class Bulk:
         self._batch_keys: set[bytes] = set()
         self._is_whole = False
         """Whether the run reaches every job that matches."""
-        self.repair = Repair(reader, self._is_included)
+        self.repair = Repair(self._reader, self._is_included)
 
     def run(self, detail: str, dry_run: bool, limit: int | None, per_second: float | None) -> BulkReport:
         """Run the action. `detail` is recorded in each job's event trail."""
@@ -197,8 +195,8 @@ class Bulk:
             batch: JobRecords = []
             for place, job in islice(jobs, size):
                 position = place
-                self._add_to_report(job)
                 batch.append(job)
+            self._add_to_report(batch)
             matched += len(batch)
             if batch and rate is not None and not dry_run:
                 sleep_until(due_us, self._engine, self._now_us)
@@ -228,9 +226,10 @@ class Bulk:
         if self._name != "retry":
             return len(self._action.apply(self._engine, jobs, detail, now_us))
         done = self._take_ancestors(jobs)
-        size = _REPAIRED_JOBS if any(map(may_be_child, jobs)) else len(jobs)
-        for start in range(0, len(jobs), size):
-            part = jobs[start : start + size]
+        if not any(map(may_be_child, jobs)):
+            return done + len(_retry(self._engine, jobs, detail, now_us))
+        for start in range(0, len(jobs), _REPAIRED_JOBS):
+            part = jobs[start : start + _REPAIRED_JOBS]
             ancestors = self.repair.ancestors_of(part)
             writes = batches([*ancestors, *part]) if ancestors else [part]
             changed = {job.job_id for write in writes for job in _retry(self._engine, write, detail, now_us)}
@@ -240,7 +239,8 @@ class Bulk:
 
     def _take_ancestors(self, jobs: JobRecords) -> int:
         """Report the jobs that an earlier batch has retried as ancestors only as matches. Returns their number."""
-        return sum(self.repair.outcomes.pop(job.job_id, None) == RETRIED for job in jobs)
+        outcomes = self.repair.outcomes
+        return sum(outcomes.pop(job.job_id, None) == RETRIED for job in jobs) if outcomes else 0
 
     def _is_included(self, workflow: JobRecord) -> bool:
         """Whether this run changes a workflow too."""
@@ -251,7 +251,7 @@ class Bulk:
         """Count and leave out the jobs that a workflow, a schedule or `on_dead` needs."""
         if self._refuse is None:
             return batch
-        membership = Membership(self._find, self._steps, self._is_included, self._dependents_of, self._postponed)
+        membership = Membership(self._find, self._reader.steps, self._is_included, self._dependents_of, self._postponed)
         reasons = [self._refuse(membership, job) for job in batch]
         if self._name == "cancel":
             now_us = self._now_us()
@@ -277,8 +277,9 @@ class Bulk:
 
     def _includes(self, job: JobRecord) -> bool:
         """Whether the action applies to a job that was looked up, and so has not passed the listing's conditions."""
-        is_listed = job.is_archived == self._selection.archived
-        return is_listed and self._selection.may_yield(job) and self._matches(job) and self._action.applies_to(job)
+        selection = self._selection
+        is_listed = job.is_archived == selection.archived and selection.may_yield(job)
+        return is_listed and selection.matches(job, self._reader) and self._action.applies_to(job)
 
     def _matching(self) -> Candidates:
         """Yield the matching jobs, each with the position or key from which a later run can resume."""
@@ -288,18 +289,16 @@ class Bulk:
         else:
             jobs = self._by_key()
         for position, job in jobs:
-            if self._is_past_end(position):
+            if self._through is not None and self._is_past(position, self._through):
                 return
-            if self._matches(job) and self._action.applies_to(job):
+            if selection.matches(job, self._reader) and self._action.applies_to(job):
                 yield position, job
 
-    def _is_past_end(self, position: bytes) -> bool:
-        if self._through is None:
-            return False
+    def _is_past(self, position: bytes, through: bytes) -> bool:
         if self._selection.reads_newest_first:
-            return position < self._through
+            return position < through
         state_index = self._selection.states.index
-        here, end = ((state_index(JobState(key[SCOPE_BYTES])), key) for key in (position, self._through))
+        here, end = ((state_index(JobState(key[SCOPE_BYTES])), key) for key in (position, through))
         return here > end
 
     def _by_key(self) -> Candidates:
@@ -314,12 +313,11 @@ class Bulk:
                 yield from ((job.key, job) for job in page)
             after = None
 
-    def _add_to_report(self, job: JobRecord) -> None:
-        group = job.scope, job.kind
-        if group in self._groups or len(self._groups) < MAX_GROUPS:
-            self._groups[group] = self._groups.get(group, 0) + 1
-        if len(self._first) < MAX_SAMPLE_JOBS:
-            self._first.append(job)
+    def _add_to_report(self, batch: JobRecords) -> None:
+        for group, jobs in groupby((job.scope, job.kind) for job in batch):
+            if group in self._groups or len(self._groups) < MAX_GROUPS:
+                self._groups[group] = self._groups.get(group, 0) + len([*jobs])
+        self._first += batch[: MAX_SAMPLE_JOBS - len(self._first)]
 
     def _read_cursor(self, label: str, cursor: str) -> bytes:
         """Return the position or key that a cursor holds, and restore the cutoff time of the first run."""
