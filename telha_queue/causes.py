@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
+from functools import cache
 
 from telha_queue.job import JobRecord, has_recovered, shown_error
 
@@ -65,6 +67,8 @@ _NAMING_ERROR = r"""(?x)\b(?:Attribute|Name|UnboundLocal|Import|ModuleNotFound|T
 )"""
 """The interpreter's messages that quote names from the code. Other messages of these exceptions may quote data."""
 _QUOTED_NAME = r"""(?<!\w)(?P<n>['"])(?P<name>[^\W\d][\w.]{0,99}|[<>]=?)(?P=n)(?!\w)"""
+_PARTS = f"{_DETAIL}|{_VARIABLE_PART}"
+_PARTS_AND_NAMES = f"{_DETAIL}|{_QUOTED_NAME}|{_VARIABLE_PART}"
 _NUMBERED_NAME = r"_[0-9]|[0-9]{4}"
 _KEY_WORD = (
     r"(?:[^\W\d_A-Z]++|[A-Z][^\W\d_A-Z]++)(?:[A-Z][a-z]{2,}+|Id|At|By|In|Is|Of|On|To)*+(?:ID|URL|URI)?|[A-Z]++"
@@ -97,15 +101,13 @@ def cause_of(job: JobRecord) -> str:
 
     Other missing keys give "KeyError: <number>" or "KeyError: '…'".
     """
-    error = _error_of(job)
-    message = headline(error)
-    if not message:
-        return job.dead_reason or ""
-    if re.fullmatch(_LEASE_EXPIRED, message):
-        return f"lease of {PLACEHOLDER} expired"
-    has_names = re.search(_NAMING_ERROR, message[:_MAX_CONTEXT_CHARS])
-    pattern = f"{_DETAIL}|{_QUOTED_NAME}|{_VARIABLE_PART}" if has_names else f"{_DETAIL}|{_VARIABLE_PART}"
-    return _cut(_masked(message, pattern) + _invalid_field(error, message))
+    return _cause(_error_of(job)) or job.dead_reason or ""
+
+
+def cached_cause_of() -> Callable[[JobRecord], str]:
+    """Return a `cause_of` for one list of jobs, which masks each distinct error only once."""
+    cause = cache(_cause)
+    return lambda job: cause(_error_of(job)) or job.dead_reason or ""
 
 
 def message_of(job: JobRecord) -> str:
@@ -115,6 +117,15 @@ def message_of(job: JobRecord) -> str:
 
 def _error_of(job: JobRecord) -> str:
     return "" if job.dead_reason and has_recovered(job) else shown_error(job) or ""
+
+
+def _cause(error: str) -> str:
+    if not (message := headline(error)):
+        return ""
+    if re.fullmatch(_LEASE_EXPIRED, message):
+        return f"lease of {PLACEHOLDER} expired"
+    has_names = re.search(_NAMING_ERROR, message[:_MAX_CONTEXT_CHARS])
+    return _cut(_masked(message, _PARTS_AND_NAMES if has_names else _PARTS) + _invalid_field(error, message))
 
 
 def _masked(message: str, pattern: str) -> str:

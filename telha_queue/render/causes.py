@@ -6,7 +6,7 @@ import hashlib
 from collections import Counter
 from collections.abc import Callable, Iterable
 
-from telha_queue.causes import cause_of, message_of
+from telha_queue.causes import cached_cause_of, message_of
 from telha_queue.job import JobRecord, listed_at, position_of
 from telha_queue.render.text import iso_time
 from telha_queue.repair import is_child_failure
@@ -76,12 +76,13 @@ class Cause:
             self.examples.append(job)
 
 
-def causes_of(dead: Iterable[JobRecord], now_us: int, text_of: Callable[[JobRecord], str] = cause_of) -> list[Cause]:
+def causes_of(dead: Iterable[JobRecord], now_us: int, text_of: Callable[[JobRecord], str] | None = None) -> list[Cause]:
     """Group dead jobs by normalized error.
 
     Causes are sorted by their jobs of the last five minutes, then of the last hour, then by all their jobs, so that no
     number of old failures can hide a new one. Workflows that died of their children come last, since they are effects.
     """
+    text_of = text_of or cached_cause_of()
     causes: dict[str, Cause] = {}
     for job in sorted(dead, key=position_of, reverse=True):  # a search by id or key is in id order
         text = text_of(job)

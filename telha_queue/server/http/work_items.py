@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from functools import cache
 from itertools import accumulate
 from typing import Annotated, Any
 from uuid import UUID
@@ -12,7 +11,7 @@ from fastapi import APIRouter, Path, Query
 from pydantic import Field
 from starlette.responses import JSONResponse, Response
 
-from telha_queue.causes import cause_of
+from telha_queue.causes import cached_cause_of
 from telha_queue.facade import framework_tasks
 from telha_queue.job import MAX_DEPENDENCIES, JobRecord
 from telha_queue.queue import MAX_LIST
@@ -170,7 +169,7 @@ def job_response(job: JobRecord) -> JSONResponse:
 
 
 def _page_response(read: Callable[[int], JobPage], limit: int) -> JSONResponse:
-    page, cause = read(limit), cache(cause_of)
+    page, cause = read(limit), cached_cause_of()
     fitting = sum(total <= _PAGE_DEPENDENCIES for total in accumulate(len(job.depends_on) for job in page.jobs))
     if (fitting := jobs_within_budget(page.jobs[:fitting], cause)) < len(page.jobs):
         page = read(fitting)  # for its cursor, whose form depends on the order

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from functools import cache
-
-from telha_queue.causes import cause_of
+from telha_queue.causes import cached_cause_of
 from telha_queue.job import JobState, position_of
 from telha_queue.render.causes import causes_of
 from telha_queue.render.paging import jobs_within_budget
@@ -25,7 +23,7 @@ def dead_letters(ctx: PageContext) -> Page:
     """Show the newest dead jobs that match the filter, grouped by error."""
     query, last, now_us = query_of(ctx), job_after(ctx), ctx.session.now_us()
     after = ctx.param("after") if last is None else position_of(last).hex()
-    which, text_of = filter_of(ctx, query | {"state": "dead"}, now_us), cache(cause_of)
+    which, text_of = filter_of(ctx, query | {"state": "dead"}, now_us), cached_cause_of()
     found = ctx.session.search(which, limit=PAGE_JOBS, after=after or None)
     if (grouped := jobs_within_budget(found.jobs, text_of)) < len(found.jobs):
         found = ctx.session.search(which, limit=grouped, after=after or None)  # for its cursor

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from functools import cache
 from heapq import nlargest
 from typing import NamedTuple
 from uuid import UUID
 
-from telha_queue.causes import cause_of
+from telha_queue.causes import cached_cause_of
 from telha_queue.doctor.checks import CHECKS
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.facade.unfinished import is_retrying
@@ -152,7 +151,7 @@ def _retrying(ctx: PageContext, scopes: list[tuple[Scope, Counts]], now_us: int)
         for scope in backlogs:
             read(scope, JobState.PENDING, _SAMPLED_JOBS // len(backlogs))
     is_sample |= read(ctx.scope, JobState.LEASED, _SAMPLED_JOBS)
-    found, text_of = [*jobs.values()], cache(cause_of)
+    found, text_of = [*jobs.values()], cached_cause_of()
     grouped = jobs_within_budget(found, text_of)
     causes = sorted(causes_of(found[:grouped], now_us, text_of), key=lambda cause: -cause.jobs)
     return causes, is_sample or grouped < len(found)
