@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from functools import lru_cache
 from typing import Any
 
 from telha_queue.config import QueueConfig
@@ -27,6 +28,7 @@ def encode_signal(name: str, value: Any, config: QueueConfig) -> bytes:
     return encoded
 
 
+@lru_cache
 def _largest_wait_bytes(name: str) -> int:
     """Return the most room that a wait's own fields can take in the row that also holds the signal's value."""
     wait = Step(2**32 - 1, "wait", "x" * MAX_NAME_BYTES, _LARGEST, _LARGEST, _LARGEST, received=name, output=_LARGEST)
