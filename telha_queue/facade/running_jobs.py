@@ -134,9 +134,14 @@ def may_read(queue: _Queue, scope: Scope, new: NewJob) -> bool:
     return _job_in_doubt(queue, scope) is not None or _holder_of_key(scope, new) is not None
 
 
-def leased_at(record: JobRecord) -> int:
+def renewed_at(record: JobRecord) -> int:
     """Return the time at which a record's lease was granted or last extended."""
     return (record.lease_deadline or 0) - (record.lease_ttl_us or 0)
+
+
+def is_trusted(confirmed_us: int, now_us: int) -> bool:
+    """Whether a lease that was held at `confirmed_us` may still be assumed to be, without a read."""
+    return now_us - confirmed_us <= TRUST_US
 
 
 def confirm_lease(queue: _Queue, lease: JobRecord | Lease) -> bool:
@@ -169,8 +174,8 @@ def _job_in_doubt(queue: _Queue, scope: Scope) -> Any:
     if not isinstance(job, RevocableJob):
         return None
     if not job._lost:
-        trusted_from_us = queue._now_us() - TRUST_US
-        if job._confirmed_us >= trusted_from_us or leased_at(job.record) >= trusted_from_us:
+        now_us = queue._now_us()
+        if is_trusted(job._confirmed_us, now_us) or is_trusted(renewed_at(job.record), now_us):
             return None
         if not job._is_running or queue._joins_transaction:  # a pooler may have no connection for the read
             return None
