@@ -63,7 +63,8 @@ def periodic(
     Each tick creates exactly one job, however many workers have the task. `misfire` handles ticks that passed while no
     worker was running: "one" runs once for all of them, "all" runs each of the last 1,000, and "none" skips them.
     A skipped tick's job is dead, with the reason as its error; retrying it runs the handler.
-    `scope` defaults to the worker's scope, or the system scope if it has none. Raises ConfigError for invalid settings.
+    `scope` defaults to the worker's scope, else the app's, else the system scope. Raises ConfigError for invalid
+    settings.
     """
     if (cron is None) == (every_secs is None):
         raise ConfigError("@periodic requires exactly one of cron and every_secs, as in @periodic('*/5 * * * *')")
