@@ -7,22 +7,24 @@ import json
 import sys
 
 from bench import report, runner
-from bench.batching import DRAIN, NODE_MODULES
+from bench.batching import DRAIN, NODE_MODULES, SERVER_CPU
 from bench.batching.systems import ASYNC, DEF, POSTGRES, SYSTEMS, Case, System, measure
 from bench.load import Options
-from bench.peers.adapters.postgresql import SERVER_SETTINGS
 from bench.peers.rounds import scratch_directory
 from bench.peers.server import read_version
 from bench.published import Data
 from bench.render import batching
+from bench.render.batching import GRAPHILE
 from bench.render.text import paragraphs
 from bench.turns import take_turns
 from tests.postgres.servers import Server
 
-GRAPHILE = "Graphile Worker"
 QUEUES = {DEF: SYSTEMS[DEF], ASYNC: SYSTEMS[ASYNC], GRAPHILE: System("graphile", 2 * ("{app}",))}
 CASE = Case("small", POSTGRES)
 TASKS = 90_000
+ROUNDS = 5
+SERVER_SETTINGS = {"autovacuum": "off"}
+"""A vacuum during the drain records a shrinking table, for which Graphile Worker's deletes become sequential scans."""
 PACKAGE = NODE_MODULES / "graphile-worker" / "package.json"
 
 
@@ -40,14 +42,19 @@ def main() -> int:
 
 
 def run(options: Options) -> Data:
-    """Return each round's rate by system, and the turns that failed."""
+    """Return each round's figures by system, and the turns that failed."""
 
-    def drain(case: Case, name: str) -> int:
-        return measure(QUEUES[name], case, TASKS, options, postgres=postgres)[DRAIN]
+    def drain(case: Case, name: str) -> dict[str, int]:
+        # On a server of its own, a turn cannot meet a checkpoint that the earlier turns have caused.
+        with scratch_directory(options.folder) as directory, Server(SERVER_SETTINGS, parent=directory) as postgres:
+            return measure(QUEUES[name], case, TASKS, options, postgres=postgres, analyzes=True)
 
-    with scratch_directory(options.folder) as directory, Server(SERVER_SETTINGS, parent=directory) as postgres:
-        rates, failures = take_turns({CASE: QUEUES}, drain, options.size(3, 1))
-    return {"figures": {DRAIN: rates[CASE]}, "failures": failures}
+    results, failures = take_turns({CASE: QUEUES}, drain, options.size(ROUNDS, 1))
+    figures = {
+        figure: {name: [each[figure] for each in rounds] for name, rounds in results[CASE].items()}
+        for figure in (DRAIN, SERVER_CPU)
+    }
+    return {"figures": figures, "failures": failures}
 
 
 if __name__ == "__main__":

@@ -31,6 +31,13 @@ class Ledger:
         self._times_ns[number] = time.monotonic_ns()
         self._runs[number] += 1
 
+    def add(self, other: Ledger) -> None:
+        """Add the runs in the ledger of one process."""
+        for number, runs in enumerate(other._runs):
+            if runs:
+                self._times_ns[number] = other._times_ns[number]
+                self._runs[number] += runs
+
     def is_complete(self) -> bool:
         return bool(self._runs[-1]) and all(self._runs)
 

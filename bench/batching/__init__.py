@@ -4,6 +4,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 LIMIT_SECS = 60
+POLL_SECS = 0.005
 ASYNC_CONCURRENCY = 500
 """Slots per process for a handler that sleeps."""
 NODE_MODULES = Path(__file__).resolve().parents[2] / "build" / "node-peers" / "node_modules"
@@ -11,6 +12,8 @@ NODE_MODULES = Path(__file__).resolve().parents[2] / "build" / "node-peers" / "n
 SINGLE, BULK, DRAIN = "single enqueue", "bulk enqueue", "drain"
 DELAYS = ("p50", "p99")
 """These figures are in microseconds, and the others in tasks per second."""
+SERVER_CPU = "server CPU"
+"""The microseconds that PostgreSQL spends on each task of a drain."""
 
 
 class Workload(NamedTuple):

@@ -16,7 +16,7 @@ from pathlib import Path
 from statistics import median, quantiles
 from types import ModuleType
 
-from bench.batching import BULK, DELAYS, DRAIN, SINGLE
+from bench.batching import BULK, DELAYS, DRAIN, POLL_SECS, SINGLE
 from bench.batching.apps import EMBEDDING, HAS_RESULT, JOINED, WORKLOAD, started
 from bench.peers.protocol import expect
 
@@ -25,7 +25,6 @@ WARM_UP_CALLS = 12
 SINGLE_SECS = 0.5
 BULK_TASKS = 100 if WORKLOAD.has_documents else 500
 GAP_SECS = 0.01
-POLL_SECS = 0.005
 
 
 async def measure(app: ModuleType) -> dict[str, float]:
@@ -81,6 +80,8 @@ async def _delays(app: ModuleType, calls: list[tuple[int, str]]) -> dict[str, fl
 
 async def _wait_for_outcomes(app: ModuleType) -> float:
     """Return when the store had every outcome. Counting is slow in some stores, so the last count is not timed."""
+    if hasattr(app, "wait_for_outcomes"):
+        return await app.wait_for_outcomes()
     while True:
         if started.is_complete():
             if not hasattr(app, "count_unfinished"):

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
-from bench.batching import ASYNC_CONCURRENCY, DRAIN, LIMIT_SECS, WORKLOADS
+from bench.batching import ASYNC_CONCURRENCY, DRAIN, LIMIT_SECS, SERVER_CPU, WORKLOADS
 from bench.batching.corpus import documents
 from bench.ledger import Ledger
 from bench.load import Options, open_shared
@@ -17,7 +17,7 @@ from bench.peers.adapters.redis_streams import redis_server
 from bench.peers.protocol import Durability, expect
 from bench.peers.rounds import scratch_directory
 from bench.peers.server import unused_port
-from bench.postgres.databases import database
+from bench.postgres.databases import analyze, database, server_cpu_secs
 from bench.programs import Programs
 from bench.render.batching import OURS
 from bench.tasks import DOCUMENT
@@ -76,23 +76,38 @@ def measure(
     options: Options,
     peers_python: str = sys.executable,
     postgres: Server | None = None,
+    analyzes: bool = False,
 ) -> dict[str, int]:
-    """Return the workload's figures on a new store, and the length of any drain as "ms"."""
+    """Return the workload's figures on a new store, the length of any drain as "ms", and SERVER_CPU on PostgreSQL.
+
+    With `analyzes`, PostgreSQL's statistics are updated before the workers start.
+    """
+
+    def server_secs() -> float:
+        return server_cpu_secs(postgres) if case.store == POSTGRES else 0
+
     workload = WORKLOADS[case.workload]
     python = peers_python if system.is_peer else sys.executable
     flags = f" {system.concurrency_flag} {ASYNC_CONCURRENCY}" if workload.sleep_secs else ""
     with scratch_directory(options.folder) as directory, _open_store(system, case, directory, postgres) as location:
-        Ledger.create(directory / "started", options.size(tasks, 20))
+        ledger = Ledger.create(directory / "started", options.size(tasks, 20))
         (directory / "texts").write_text(json.dumps(documents() if workload.has_documents else [DOCUMENT]))
         app = f"bench.batching.apps.{system.app}"
         programs = Programs(directory, app, python, location=location, workload=case.workload, variant=system.variant)
         with programs.running("bench.batching.producer {app}") as [producer]:
             wait_until(lambda: (directory / "ready").exists() or producer.poll(), LIMIT_SECS, poll_secs=0.05)
+            if analyzes:
+                analyze(location)
+            secs_before = server_secs()
             with programs.running(*(each + flags for each in system.workers), kills=system.is_peer):
                 expect(producer.wait(LIMIT_SECS) == 0, f"the producer exited with {producer.returncode}")
+                server_us = 1e6 * (server_secs() - secs_before) / len(ledger)
         if DRAIN in workload.figures and not options.quick:  # one process can finish a short backlog
             expect(len((directory / "joined").read_text().split()) >= 2, "only one worker process ran tasks")
-        return {name: round(value) for name, value in json.loads((directory / "figures").read_text()).items()}
+        figures = json.loads((directory / "figures").read_text())
+        if case.store == POSTGRES:
+            figures[SERVER_CPU] = server_us
+        return {name: round(value) for name, value in figures.items()}
 
 
 @contextmanager

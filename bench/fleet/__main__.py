@@ -15,14 +15,13 @@ from bench import runner
 from bench.fleet.application import Application
 from bench.load import Options, pause, time_call
 from bench.peers.server import accepts
+from bench.postgres.databases import server_cpu_secs
 from bench.programs import Programs
 from bench.render.workers import fleet
-from bench.usage import cpu_secs, total
 from telha_queue import JobState
 from tests.polling import wait_until
 from tests.postgres.proxy import SOCKET_NAME
 from tests.postgres.servers import Server, url_of
-from tests.processes import children_of
 
 FLEETS = (2, 8, 24)
 QUIET_RATE, BATCH, ARGUMENT = 40, 500, "reports/q3.pdf"
@@ -74,13 +73,9 @@ def _cost(
     server: Server, producer: Application, load: Callable[[Application, int], float], jobs: int
 ) -> dict[str, float]:
     """`load` runs the jobs, and returns the seconds that the workers took."""
-
-    def server_secs() -> float:
-        return total(cpu_secs, [server.process.pid, *children_of(server.process.pid)])
-
-    [(wal_before, _)], secs_before = server.execute(USAGE), server_secs()
+    [(wal_before, _)], secs_before = server.execute(USAGE), server_cpu_secs(server)
     rate = jobs / load(producer, jobs)
-    cpu_us = 1e6 * (server_secs() - secs_before) / jobs
+    cpu_us = 1e6 * (server_cpu_secs(server) - secs_before) / jobs
     [(wal, connections)] = server.execute(USAGE)
     return {"rate": rate, "cpu_us": cpu_us, "wal_bytes": (wal - wal_before) / jobs, "connections": connections}
 

@@ -7,6 +7,9 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING
 from uuid import uuid4
 
+from bench.usage import cpu_secs, total
+from tests.processes import children_of
+
 if TYPE_CHECKING:  # the tests of the docs import this module even where psycopg is not installed
     from tests.postgres.servers import Server
 
@@ -20,3 +23,15 @@ def database(server: Server) -> Iterator[str]:
         yield server.url(database=name)
     finally:
         server.execute(f"DROP DATABASE {name} WITH (FORCE)")
+
+
+def analyze(url: str) -> None:
+    """Update the planner's statistics for every table of a database."""
+    import psycopg
+
+    with psycopg.connect(url) as connection:
+        connection.execute("ANALYZE")
+
+
+def server_cpu_secs(server: Server) -> float:
+    return total(cpu_secs, [server.process.pid, *children_of(server.process.pid)])

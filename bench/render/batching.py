@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from statistics import median
 
-from bench.batching import DELAYS, DRAIN, SINGLE
+from bench.batching import DELAYS, DRAIN, SERVER_CPU, SINGLE
 from bench.published import Data
 from bench.render import text
 
 OURS = (f"{text.SUBJECT}, `def`", f"{text.SUBJECT}, `async def`")
+GRAPHILE = "Graphile Worker"
 COLUMNS = (*OURS, "fastest other measured")
 
 
@@ -42,8 +43,15 @@ def memory(results: Data) -> list[str]:
 def graphile(results: Data) -> list[str]:
     if not (part := results.get("graphile")):
         return ["No results have been published."]
+    names = (*OURS, GRAPHILE)
+    server_us = medians(part, SERVER_CPU)
+    rates = ["drained per second", *(cell.removesuffix(f" ({GRAPHILE})") for cell in against_fastest(part, DRAIN))]
+    costs = [
+        "PostgreSQL's CPU time per task",
+        *(f"{server_us[name]} µs" if name in server_us else "" for name in names),
+    ]
     return [
-        text.table(["small tasks per second", *COLUMNS], [DRAIN, *against_fastest(part, DRAIN)]),
+        text.table(["small tasks", *names], rates, costs),
         f"Measured at {text.conditions(part['run'])}.",
     ]
 

@@ -44,16 +44,14 @@ def _sections() -> dict[Path, dict[str, list[str]]]:
         published.PAGE: {
             "application": overview.application(),
             "batching": batching.summary(read("batching")),
+            "graphile": batching.graphile(read("batching")),
             "features": features.costs(read("features")),
             "reaction": results["reaction"],
             "others": overview.other_results(),
         },
         published.RESULTS / "peers.md": {"embedded": peers.embedded(embedded), "processes": peers.processes(processes)},
         **{published.RESULTS / f"{name}.md": {"results": blocks} for name, blocks in results.items()},
-        published.RESULTS / "batching.md": {
-            "results": batching.memory(read("batching")),
-            "graphile": batching.graphile(read("batching")),
-        },
+        published.RESULTS / "batching.md": {"results": batching.memory(read("batching"))},
         published.RESULTS / "workflows.md": {
             "results": workflows.tables(read("workflows")),
             "delays": workflows.delay_tables(read("workflows")["delays"]),

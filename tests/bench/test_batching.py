@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from bench import graphile
-from bench.batching import BULK, DRAIN, WORKLOADS, comparison, corpus, memory, systems
+from bench.batching import BULK, DRAIN, SERVER_CPU, WORKLOADS, comparison, corpus, memory, systems
 from bench.ledger import Ledger
 from bench.load import Options
 from bench.peers.protocol import PeerFailed
@@ -40,7 +40,8 @@ def test_system_runs_every_task(case, name, request, require_redis):
 @pytest.mark.skipif(not graphile.PACKAGE.exists(), reason="make bench-graphile installs Graphile Worker")
 def test_graphile_runs_every_task(postgres):
     system = graphile.QUEUES[graphile.GRAPHILE]
-    assert systems.measure(system, graphile.CASE, 20, OPTIONS, postgres=postgres)[DRAIN] > 0
+    figures = systems.measure(system, graphile.CASE, 20, OPTIONS, postgres=postgres, analyzes=True)
+    assert min(figures[DRAIN], figures[SERVER_CPU]) > 0
 
 
 @pytest.mark.quick
@@ -50,6 +51,18 @@ def test_lost_or_repeated_task_is_an_error(tmp_path, runs, message):
     for number in runs:
         Ledger(tmp_path / "ledger").record(number)
     with pytest.raises(PeerFailed, match=message):
+        ledger.times()
+
+
+@pytest.mark.quick
+def test_task_that_ran_in_two_processes_is_an_error(tmp_path):
+    ledger, *parts = (Ledger.create(tmp_path / name, 2) for name in "abc")
+    for number, part in enumerate(parts):
+        part.record(number)
+        ledger.add(part)
+    assert min(ledger.times()) > 0
+    ledger.add(parts[0])
+    with pytest.raises(PeerFailed, match="0 did not run and 1 ran once"):
         ledger.times()
 
 

@@ -123,10 +123,11 @@ def test_batching_results_are_rendered_against_the_fastest_peer(results):
 def test_graphile_is_rendered_beside_the_other_results(results):
     before = published.README.read_text()
     rates = {batching.OURS[0]: [900, 1, 1000], batching.OURS[1]: [500], "Graphile Worker": [1000]}
-    report.publish("batching", {"graphile": {"figures": {"drain": rates}, "run": RUN}})
-    assert "| 900 (0.90x), level | 500 (0.50x), **slower** | 1,000 (Graphile Worker) |" in words(
-        results / "batching.md"
-    )
+    server_us = dict(zip(rates, ([40, 99, 30], [50], [15]), strict=True))
+    report.publish("batching", {"graphile": {"figures": {"drain": rates, "server CPU": server_us}, "run": RUN}})
+    page = words(published.PAGE)
+    assert "| 900 (0.90x), level | 500 (0.50x), **slower** | 1,000 |" in page
+    assert "| 40 µs | 50 µs | 15 µs |" in page
     assert published.README.read_text() == before
 
 

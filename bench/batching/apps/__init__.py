@@ -1,7 +1,8 @@
 """The same task on each queue. A module is imported in a run's directory, and defines these coroutine functions.
 
 - `send(number, text)`, which returns a handle for `read_result(handle)` if results are stored;
-- optionally `connect()`, which also creates any tables, `send_many(calls)` and `count_unfinished()`.
+- optionally `connect()`, which also creates any tables, `send_many(calls)` and `count_unfinished()`;
+- `wait_for_outcomes()` if its workers cannot write to `started`. It fills it, and returns the drain's end time.
 
 The peers' interpreter need not have telha-queue, so this module must not import it.
 """
