@@ -17,6 +17,7 @@ from uuid import UUID
 
 import pytest
 
+from telha_queue.worker.logs import TracebackText
 from telha_queue.worker.processes.log_records import decode_record, encode_record
 
 
@@ -39,6 +40,19 @@ def test_data_keeps_its_type_at_any_level():
     values = [None, True, 1.5, "é\ud800", Decimal("3.10"), UUID(int=7), date(2027, 1, 2), datetime.now(UTC), (1, [2])]
     data = {"values": values, 7: {"dict": "x"}, (1, 2): None}
     assert repr(forwarded("text", data=data).data) == repr(data)
+
+
+@pytest.mark.quick
+def test_structured_message_keeps_its_traceback():
+    """structlog puts `exc_info` in the message, and its formatter takes any of these forms."""
+    try:
+        raise ValueError("boom")
+    except ValueError as error:
+        messages = [forwarded({"exc_info": form}).msg for form in (True, error, sys.exc_info())]
+        assert forwarded({"exc_info": False}).msg == {"exc_info": False}
+    for message in messages:
+        assert isinstance(message["exc_info"], TracebackText)
+        assert str(message["exc_info"]).endswith('raise ValueError("boom")\nValueError: boom')
 
 
 @pytest.mark.quick

@@ -8,10 +8,12 @@ from __future__ import annotations
 
 import json
 import logging
+import sys
 from collections.abc import Callable
 from contextlib import suppress
 from datetime import date, datetime
 from decimal import Decimal
+from traceback import format_exception
 from typing import Any
 from uuid import UUID
 
@@ -44,6 +46,7 @@ _BUILDERS: dict[str, Callable[[Any], object]] = {
     "datetime": datetime.fromisoformat,
     "dict": dict,
     "printed": lambda texts: _Printed(*texts),
+    "traceback": TracebackText,
     "tuple": tuple,
 }
 """A value of one of these types is sent as a JSON object, whose only key is the name of the type."""
@@ -69,7 +72,7 @@ def decode_record(body: bytes) -> logging.LogRecord:
 def _message_of(record: logging.LogRecord) -> tuple[object, object]:
     """Return a message and arguments that give the record's text. They stay apart if possible, for a filter to mask."""
     if isinstance(record.msg, dict) and not record.args:  # a structured message, as from structlog
-        return record.msg, ()
+        return _with_traceback(record.msg), ()
     try:
         text = record.getMessage()
     except Exception:  # noqa: BLE001  # the worker's handler reports the mismatch, after the filters have run
@@ -79,6 +82,18 @@ def _message_of(record: logging.LogRecord) -> tuple[object, object]:
         if arguments and isinstance(arguments, (tuple, dict)) and str(record.msg) % arguments == text:
             return str(record.msg), arguments
     return text, ()
+
+
+def _with_traceback(message: dict[Any, Any]) -> dict[Any, Any]:
+    """Replace a structured message's `exc_info`, which the worker's formatter could not resolve, with its text."""
+    error = message.get("exc_info")
+    if error is True:
+        error = sys.exception()
+    elif isinstance(error, tuple) and len(error) == 3:
+        error = error[1]
+    if not isinstance(error, BaseException):
+        return message
+    return {**message, "exc_info": TracebackText("".join(format_exception(error)).rstrip("\n"))}
 
 
 def _argument(value: object) -> object:
@@ -107,6 +122,8 @@ def _encode(value: object, parents: tuple[int, ...] = ()) -> object:
         return value
     if isinstance(value, _Printed):
         return {"printed": [str(value), repr(value)]}
+    if isinstance(value, TracebackText):
+        return {"traceback": str(value)}
     if isinstance(value, str):
         return str(value)  # a subclass may hide its value
     if type(value) in _TEXT_TYPES:
