@@ -255,3 +255,10 @@ def test_repeated_parameter_is_refused(jobs, http_client):
     for url in (f"{ITEMS}?header=a=1&header=b=2", "/v1/counts?scope=acme&scope=globex", "/bulk/cancel?kind=a&kind=b"):
         response = http_client().get(url)
         assert (response.status_code, "is given 2 times" in response.text) == (422, True), url
+
+
+@pytest.mark.parametrize("body", ["", "null"])
+def test_missing_body_is_explained(http_client, body):
+    response = http_client().post("/v1/pause", content=body, headers={"Content-Type": "application/json"})
+    assert response.status_code == 422
+    assert response.json()["message"].startswith("the body is empty or null")

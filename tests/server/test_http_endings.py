@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from telha_queue import JobState
-from telha_queue.server.http.auth import Authenticator
+from telha_queue.server.http.route import ApiRoute
 from tests.polling import wait_until
 from tests.server.conftest import ACME, TIMEOUT_SECS, read_to_eof
 
@@ -46,13 +46,13 @@ def any_system(request, monkeypatch):
 @pytest.fixture
 def may_authenticate(monkeypatch):
     """An event for which the authentication of each request waits."""
-    event, authenticate = threading.Event(), Authenticator.session_async
+    event, handle = threading.Event(), ApiRoute.handle
 
-    async def authenticate_late(*args):
+    async def handle_late(*args):
         await asyncio.to_thread(event.wait, TIMEOUT_SECS)
-        return await authenticate(*args)
+        return await handle(*args)
 
-    monkeypatch.setattr(Authenticator, "session_async", authenticate_late)
+    monkeypatch.setattr(ApiRoute, "handle", handle_late)
     return event
 
 

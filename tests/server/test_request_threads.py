@@ -85,3 +85,15 @@ def test_slow_read_delays_no_other_request_and_threads_end_with_the_server(jobs,
     assert str(job.job_id).encode() in connection.recv(65536)  # the body comes with the headers
     server.listeners[-1].close(TIMEOUT_SECS)
     wait_until(lambda: not readers[0].is_alive())
+
+
+@pytest.mark.parametrize("is_networked", [False, True])
+def test_request_takes_one_call_to_a_thread(tokens, http_client, monkeypatch, is_networked):
+    client, calls, run = http_client(), [], threads.RequestThreads.run
+    monkeypatch.setattr(type(tokens.storage), "is_networked", is_networked)
+    monkeypatch.setattr(threads.RequestThreads, "run", lambda *args: calls.append(args) or run(*args))
+    assert client.post("/v1/work-items", json={"kind": "mail", "payload": "x" * 10_000}).status_code == 201
+    assert len(calls) == 1
+    refused = client.post("/v1/work-items?unknown=1", content="{", headers={"Authorization": "Bearer invalid"})
+    assert refused.status_code == 401
+    assert len(calls) == 1 + is_networked  # only a token in a database is checked in a thread

@@ -1,14 +1,18 @@
-"""The FastAPI application: routes, lifespan and exception handlers."""
+"""The ASGI application: routes, lifespan and exception handlers.
+
+It is a Starlette application with FastAPI's routes. The class `FastAPI` adds layers that no route uses to each request.
+"""
 
 from __future__ import annotations
 
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
+from functools import cache
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Any
 
-from fastapi import FastAPI
-from fastapi.exceptions import RequestValidationError
+from fastapi.openapi.utils import get_openapi
+from starlette.applications import Starlette
 from starlette.exceptions import HTTPException
 from starlette.requests import Request
 from starlette.responses import JSONResponse
@@ -33,7 +37,6 @@ from telha_queue.server.http import (
 from telha_queue.server.http.auth import Authenticator
 from telha_queue.server.http.errors import error_response, job_error_response
 from telha_queue.server.http.methods import MethodMiddleware, on_unrouted_method
-from telha_queue.server.http.models import violations_text
 from telha_queue.server.http.proxy import prefix_of
 from telha_queue.server.http.threads import RequestThreads
 from telha_queue.server.pages.site import Site
@@ -46,36 +49,28 @@ if TYPE_CHECKING:
 _DESCRIPTION = """Enqueue, inspect and manage jobs. Use gRPC to lease and complete them.
 
 Send a token in the header `Authorization: Bearer ...`. All error responses use the `Refusal` schema."""
+_API_MODULES = enqueue, work_items, output, workflows, bulk, queue, erase, limits, workers, schedules
+"""Routes are tried in order, so those of the most frequent requests come first."""
+_API_ROUTES = [route for module in _API_MODULES for route in module.router.routes]
 
 
-def make_app(sessions: SessionFactory, exposure: Exposure, settings: ServerSettings) -> FastAPI:
+def make_app(sessions: SessionFactory, exposure: Exposure, settings: ServerSettings) -> Starlette:
     """Build the application. Routes obtain the caller's session from `session_of`."""
     site = Site(sessions, settings.workers)
     mcp_endpoint = _load_mcp_endpoint()
     threads = RequestThreads()
-    app = FastAPI(
-        title="telha-queue",
-        version=__version__,
-        description=_DESCRIPTION,
-        openapi_url=None,
-        lifespan=lambda _: _lifespan(site, mcp_endpoint, threads),
-    )
+    routes = [*_API_ROUTES, *health.ROUTES, Route("/openapi.json", _openapi)]
+    if mcp_endpoint is not None:
+        routes += (Route(path, mcp_endpoint, methods=["POST"]) for path in ("/mcp", "/mcp/full"))
+    app = Starlette(routes=[*routes, *site.routes()], lifespan=lambda _: _lifespan(site, mcp_endpoint, threads))
     app.state.threads = threads
     app.state.auth = Authenticator(sessions, exposure, threads)
     app.state.site = site
     app.state.settings = settings
     app.state.streams = output.OutputStreams(settings.max_connections)
-    for module in (work_items, output, workflows, enqueue, bulk, queue, erase, limits, workers, schedules):
-        app.include_router(module.router)
-    app.include_router(health.router)
-    app.router.routes.append(Route("/openapi.json", _openapi))
-    if mcp_endpoint is not None:
-        app.router.routes.extend(Route(path, mcp_endpoint, methods=["POST"]) for path in ("/mcp", "/mcp/full"))
-    app.router.routes.extend(site.routes())
     app.add_middleware(MethodMiddleware)
     app.add_exception_handler(HTTPStatus.METHOD_NOT_ALLOWED, on_unrouted_method)
     app.add_exception_handler(JobError, _on_job_error)
-    app.add_exception_handler(RequestValidationError, _on_validation_error)
     app.add_exception_handler(HTTPException, _on_http_error)
     app.add_exception_handler(Exception, _on_internal_error)  # Starlette re-raises, so the error is also logged.
     return app
@@ -101,9 +96,14 @@ def _load_mcp_endpoint() -> McpEndpoint | None:
     return McpEndpoint()
 
 
+@cache
+def _api_document() -> dict[str, Any]:
+    return get_openapi(title="telha-queue", version=__version__, description=_DESCRIPTION, routes=_API_ROUTES)
+
+
 async def _openapi(request: Request) -> JSONResponse:
     """Serve the OpenAPI document, with the security scheme and this client's base URL."""
-    document = dict(request.app.openapi())
+    document = dict(_api_document())
     scheme = {"type": "http", "scheme": "bearer", "description": "A token from `telha token create`."}
     document["components"] = document["components"] | {"securitySchemes": {"token": scheme}}
     document["security"] = [{"token": []}, {}]  # The empty alternative: a Unix socket requires no token.
@@ -116,17 +116,8 @@ async def _on_job_error(request: Request, error: Any) -> JSONResponse:
     return job_error_response(error)
 
 
-async def _on_validation_error(request: Request, error: Any) -> JSONResponse:
-    message = violations_text(error.errors())
-    if [(detail["type"], detail["loc"]) for detail in error.errors()] == [("missing", ("body",))]:
-        message = "the body is empty or null; send JSON, as described in /openapi.json"
-    return error_response(422, "InvalidArgument", message)
-
-
 async def _on_http_error(request: Request, error: Any) -> JSONResponse:
-    """Report framework errors: an unknown route or an unparsable body."""
-    if error.status_code == HTTPStatus.BAD_REQUEST:
-        return error_response(HTTPStatus.UNPROCESSABLE_ENTITY, "InvalidArgument", error.detail)
+    """Report framework errors: an unknown route or static file."""
     name = HTTPStatus(error.status_code).phrase.replace(" ", "")
     return error_response(error.status_code, name, error.detail, headers=error.headers)
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Iterable
+from functools import partial
 
 from starlette.requests import Request
 
@@ -13,8 +14,6 @@ from telha_queue.server.address import Exposure
 from telha_queue.server.http.threads import RequestThreads
 from telha_queue.server.session import Session, SessionFactory
 from telha_queue.wire.headers import token_of
-
-_SESSION = "telha.session"
 
 
 def cookie_name(request: Request) -> str:
@@ -56,19 +55,18 @@ class Authenticator:
             return await self._threads.run(self.session, request)
         return self.session(request)  # Too cheap for the thread pool.
 
+    def session_for_thread(self, request: Request) -> Callable[[], Session]:
+        """Like `session_async`, for a request that needs a thread anyway. That thread calls the returned function."""
+        if self.sessions.tokens.storage.is_networked:
+            return partial(self.session, request)
+        session = self.session(request)  # A caller that is refused never waits for a thread.
+        return lambda: session
+
 
 def session_of(request: Request) -> Session:
     """Authenticate a request with its application's `Authenticator`."""
     auth: Authenticator = request.app.state.auth
     return auth.session(request)
-
-
-async def authenticate(request: Request) -> Session:
-    """Like `session_of`, but once per request and without blocking the event loop."""
-    if _SESSION not in request.scope:
-        request.scope[_SESSION] = await request.app.state.auth.session_async(request)
-    session: Session = request.scope[_SESSION]
-    return session
 
 
 def refuse_repeats(names: Iterable[str], repeatable: Collection[str]) -> None:

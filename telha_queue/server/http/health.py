@@ -5,9 +5,9 @@ from __future__ import annotations
 from contextlib import suppress
 
 import anyio.to_thread
-from fastapi import APIRouter
 from starlette.requests import Request
 from starlette.responses import PlainTextResponse, Response
+from starlette.routing import Route
 
 from telha_queue._internal.extras import MISSING_METRICS_BODY, MissingExtra
 from telha_queue.errors import StorageError
@@ -20,16 +20,12 @@ DATABASE_SECS = 5.0
 """How long a scrape waits for PostgreSQL's first answer. Prometheus gives up after 10 s by default."""
 _THREADS = 4
 
-router = APIRouter(include_in_schema=False)
 
-
-@router.get("/healthz")
-async def healthz() -> PlainTextResponse:
+async def healthz(request: Request) -> PlainTextResponse:
     """Liveness probe: always 200."""
     return PlainTextResponse("ok\n")
 
 
-@router.get("/readyz")
 def readyz(request: Request) -> PlainTextResponse:
     """Readiness probe: 200 while the queue accepts writes, 503 otherwise and during shutdown."""
     auth: Authenticator = request.app.state.auth
@@ -38,7 +34,6 @@ def readyz(request: Request) -> PlainTextResponse:
     return PlainTextResponse("ready\n")
 
 
-@router.get("/metrics")
 async def metrics(request: Request) -> Response:
     """Return queue metrics in the Prometheus text format, even while the storage has failed.
 
@@ -51,6 +46,9 @@ async def metrics(request: Request) -> Response:
         except MissingExtra:
             return PlainTextResponse(MISSING_METRICS_BODY, 501)
     return Response(await state.scrapes.answer(request), media_type="text/plain; version=0.0.4; charset=utf-8")
+
+
+ROUTES = [Route("/healthz", healthz), Route("/readyz", readyz), Route("/metrics", metrics)]
 
 
 class _Scrapes:

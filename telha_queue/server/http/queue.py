@@ -60,7 +60,7 @@ def count(
 def ready_count(
     session: Session,
     scope: ScopeName = None,
-    kind: Kinds = [],  # noqa: B006  # FastAPI copies it
+    kind: Kinds = [],  # noqa: B006  # never changed
     start: Start = 0,
     limit: PageRows = None,
 ) -> JSONResponse:

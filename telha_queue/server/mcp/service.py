@@ -21,7 +21,7 @@ from telha_queue._internal.version import __version__
 from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, Unauthenticated
 from telha_queue.server.access import Permission
 from telha_queue.server.http import json_body
-from telha_queue.server.http.auth import authenticate, session_of
+from telha_queue.server.http.auth import session_of
 from telha_queue.server.http.json_body import Role
 from telha_queue.server.http.models import violations_text
 from telha_queue.server.http.request_guard import replay_body
@@ -74,7 +74,7 @@ class McpEndpoint:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Handle a request. Raises Unauthenticated before parsing the body, and InvalidArgument."""
         request = Request(scope, receive)
-        await authenticate(request)
+        await request.app.state.auth.session_async(request)
         body = await anyio.to_thread.run_sync(_bounded_message, await request.body())
         await self._sessions.handle_request(scope, replay_body(body, receive), send)
 
