@@ -69,6 +69,34 @@ def test_declared_change_does_not_let_calls_exchange_values(queue, clock):
     assert "in another order" in deploy(run, clock, charging(str, "b", "a", changed="charge")).last_error
 
 
+@pytest.mark.parametrize("is_async", [False, True])
+@pytest.mark.parametrize("is_declared", [False, True], ids=["stored by 0.7.0", "declared"])
+def test_input_whose_value_has_gone_to_another_does_not_run_again(queue, clock, monkeypatch, is_declared, is_async):
+    def pausing(first, second):
+        def workflow(flow):
+            if is_declared:
+                flow.changed("charge")
+            flow.step("charge", calls, first)
+            flow.sleep("settle", 1)
+            flow.step("charge", calls, second)
+
+        async def async_workflow(flow):
+            if is_declared:
+                flow.changed("charge")
+            await flow.step("charge", calls, first)
+            await flow.sleep("settle", 1)
+            await flow.step("charge", calls, second)
+
+        return async_workflow if is_async else workflow
+
+    if not is_declared:
+        monkeypatch.setattr(replay, "layouts_of", lambda call: None)
+    calls = Calls()
+    job = deploy(Run(queue, pausing("ann", "bob")), clock, pausing("bob", "ann"))
+    assert calls == ["ann"]
+    assert "in another order" in job.last_error
+
+
 def capturing(form, *items, pause_after=None):
     """Return a workflow whose steps have no arguments. It returns each item with the value of its step."""
 
@@ -107,6 +135,36 @@ def test_lambdas_never_complete_with_each_others_values(queue, clock, form, paus
 def test_lambdas_with_a_repeated_item_do_not_exchange_values(queue, clock):
     run = Run(queue, capturing("closure", *"aab"))
     assert "in another order" in deploy(run, clock, capturing("closure", *"aba")).last_error
+
+
+def test_deploy_may_rename_a_captured_variable(queue, clock):
+    def tile(col, row):
+        return lambda: [col, row]
+
+    def renamed_tile(x, row):  # a closure is sorted by name, so its variables change places
+        return lambda: [x, row]
+
+    def tiling(function_for):
+        def workflow(flow):
+            tiles = [flow.step("tile", function_for(*each)) for each in [(0, 1), (1, 0)]]
+            flow.sleep("settle", 1)
+            return tiles
+
+        return workflow
+
+    deploy(run := Run(queue, tiling(tile)), clock, tiling(renamed_tile))
+    assert run.result() == [[0, 1], [1, 0]]
+
+
+def test_deploy_may_turn_an_argument_into_a_default(queue, clock):
+    def after(flow):
+        flow.changed("charge")
+        first = flow.step("charge", lambda name="ann": name)
+        flow.sleep("settle", 1)
+        return [first, flow.step("charge", lambda name="ann": name)]
+
+    deploy(run := Run(queue, charging(str, "ann")), clock, after)
+    assert run.result() == ["ann", "ann"]
 
 
 def test_function_may_capture_a_variable_that_it_assigns(queue, clock):
