@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 UNDONE_WARNING = (
     "warning: a restore undoes all that followed the backup: new jobs, signals, cancellations and retries, and changes "
     "to schedules, limits, pauses and settings; before you start workers, follow "
-    '"Repeat later changes" in the backup guide'
+    '"Repeat later changes" on the page "After a restore" of the manual'
 )
 
 
