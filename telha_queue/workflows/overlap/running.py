@@ -28,6 +28,7 @@ R = TypeVar("R")
 
 RUN_HERE = object()
 """Delivered to a request whose function must run in the caller's task."""
+_OWN_TIMEOUT = "the asyncio timeout around it stops while the workflow is suspended, so pass timeout_secs to the call"
 
 
 class Running:
@@ -277,7 +278,10 @@ class Running:
         if len(waits := [each.call.name for each in requests if each.call.may_wait]) > 1:
             replay.halt(InvalidStep(f"{waits[1]!r} cannot wait while {waits[0]!r} does; {ONE_AT_A_TIME}"))
         resumed = [each for each in requests if open_step is not None and each.call.name == open_step.name]
-        await self._run_method((resumed or requests)[0], open_step if resumed else None)
+        request = (resumed or requests)[0]
+        if not resumed and request.call.may_wait_forever and self._waiting.has_timeout_around(request.branch):
+            replay.halt(InvalidStep(f"{request.call.name!r} could wait forever; {_OWN_TIMEOUT}"))
+        await self._run_method(request, open_step if resumed else None)
 
     async def _run_method(self, request: Request, step: Step | None) -> None:
         replay = self._replay

@@ -6,7 +6,7 @@ from collections import OrderedDict
 from collections.abc import Hashable, Iterator
 from typing import Any
 
-from telha_queue.workflows.overlap.calls import Event, Request
+from telha_queue.workflows.overlap.calls import Branch, Event, Request
 
 
 class Waiting:
@@ -55,6 +55,13 @@ class Waiting:
     def thread_of(self, branch_id: int) -> Event | None:
         """Return a thread that a branch has started, and whose end it has not received."""
         return next((each for each in self.events.values() if each.starter == branch_id and not each.is_timer), None)
+
+    def has_timeout_around(self, branch: Branch | None) -> bool:
+        """Whether a branch, or one that it descends from, has started a timeout that has not ended."""
+        starters = {each.starter for each in self.events.values() if each.is_timeout}
+        while branch is not None and branch.id not in starters:
+            branch = branch.parent
+        return branch is not None
 
     def forget(self, event: Event) -> None:
         """Remove an event, if it is present."""

@@ -274,7 +274,8 @@ async def approve(ctx, requests):
     )
 
 
-def test_approvals_over_many_turns(queue):
+@pytest.mark.parametrize("timeout", [None, 3600])
+def test_approvals_over_many_turns(queue, timeout):
     script, a, refund, asked = Script(*["a refund unsure"] * 5), Counted("a"), Counted("refund"), []
 
     async def unsure(ctx: RunContext) -> str:
@@ -284,7 +285,8 @@ def test_approvals_over_many_turns(queue):
         return "sure"
 
     tools = a.tool, Tool(refund.tool, requires_approval=True), unsure
-    run = Run(queue, answering(script.agent(*tools, capabilities=[HandleDeferredToolCalls(handler=approve)])))
+    agent = script.agent(*tools, capabilities=[HandleDeferredToolCalls(handler=approve)])
+    run = Run(queue, answering(agent, timeout=timeout))
     for _ in range(10):
         record = run.run()
         assert (record.state, record.attempts) == (JobState.PENDING, 0)
