@@ -6,27 +6,29 @@ because a function may capture a token or a timestamp. Such a value never recurs
 
 from __future__ import annotations
 
-from collections import defaultdict
+_Input = tuple[str, str | None]
+"""The name of a step, and a digest."""
 
 
 class Exchanges:
-    """The digests that one run has met, by the name of the step."""
+    """The inputs that one run has met."""
 
     def __init__(self) -> None:
-        self._matched: defaultdict[str, set[str]] = defaultdict(set)
+        self._matched: set[_Input] = set()
         """Those of the calls that have received a stored step of their own."""
-        self._unmatched: defaultdict[str, set[str]] = defaultdict(set)
+        self._unmatched: set[_Input] = set()
         """Those of the other calls."""
-        self._displaced: defaultdict[str, set[str]] = defaultdict(set)
+        self._displaced: set[_Input] = set()
         """Those of the stored steps whose values have gone to another input."""
 
     def reveals(self, name: str, stored: str | None, given: str) -> bool:
         """Record a call, and return whether some call has the value of another. `stored` is None for a new step."""
+        of_step, of_call = (name, stored), (name, given)
         if stored == given:
-            self._matched[name].add(given)
+            self._matched.add(of_call)
             return False
-        if given not in self._matched[name]:  # a variable that only steps change keeps its first value in a replay
-            self._unmatched[name].add(given)
+        if of_call not in self._matched:  # a variable that only steps change keeps its first value in a replay
+            self._unmatched.add(of_call)
             if stored is not None:
-                self._displaced[name].add(stored)
-        return given in self._displaced[name] or stored in self._unmatched[name]
+                self._displaced.add(of_step)
+        return of_call in self._displaced or of_step in self._unmatched
