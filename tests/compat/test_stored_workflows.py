@@ -21,6 +21,7 @@ from tests.compat import (
     stored_deaths,
     stored_documents,
     stored_export,
+    stored_gap,
     stored_order,
     stored_output,
     stored_overlap,
@@ -166,6 +167,16 @@ def test_stored_order_of_outcomes_is_replayed(app, has_changed):
         assert "has a different input" in handle.record().last_error
     else:
         assert handle.result(0) == ["b", "timed out", "first", "second"]
+
+
+@pytest.mark.parametrize("app", ["format_1_gap"], indirect=True)
+def test_stored_events_of_a_deleted_step_are_replayed(app):
+    parse = stored_gap.declare(app, 3600, "7")  # only the stored event can end its timer
+    handle = parse.handle(app.queue.list(ACME, kinds="parse")[0].job_id)
+    assert handle.steps()[0].name == "asyncio events before a retry"
+    app.queue.retry(ACME, handle.job_id)
+    run_due(app.queue, app.tasks)
+    assert handle.result(0) == 7
 
 
 @pytest.mark.parametrize("app", ["format_1_captures"], indirect=True)

@@ -429,6 +429,36 @@ def test_retry_of_a_failed_step_keeps_the_order_of_the_others(queue, clock, gap,
     assert (record.state, runs) == (JobState.COMPLETED, [["a", "b"]] * 2), record.last_error
 
 
+@pytest.mark.parametrize("failure", ["error", "timeout"])
+@pytest.mark.usefixtures("never_stalls")
+def test_retry_of_a_failed_step_keeps_the_events_before_it(queue, clock, failure):
+    runs = []
+
+    async def quote():
+        if len(runs) == 1:
+            await (asyncio.Event().wait() if failure == "timeout" else pass_turns(1))
+            raise Flaky
+        await pass_turns(50)
+        return "live"
+
+    async def flow_function(flow):
+        runs.append(None)
+        secs = 0.01 if len(runs) == 1 else 3600  # only a stored event can end the retry's timers
+
+        async def timed():
+            await asyncio.sleep(secs)  # sleep: an event that the failed step stores
+            async with asyncio.timeout(secs if failure == "timeout" else None):
+                return await flow.step("quote", quote)
+
+        await asyncio.wait([task := asyncio.create_task(timed())], timeout=20)
+        await flow.step("report", int)
+        return await task if task.done() else "the nap was repeated"
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), len(runs)) == ("live", 2)
+    assert [step.name for step in run.steps] == ["asyncio events before a retry", "report", "quote"]
+
+
 @pytest.mark.usefixtures("never_stalls")
 def test_values_that_the_previous_release_replayed_are_returned_at_once(queue, clock):
     """It stored "b" and then "a", but its next run received "a" first, and stored "report" for that order."""

@@ -5,10 +5,11 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
+from telha_queue.facade.batching import batches
 from telha_queue.workflows.inputs import Call
 from telha_queue.workflows.overlap.calls import MAIN_ID, FlowCall
 from telha_queue.workflows.overlap.equal_calls import TELL_APART
-from telha_queue.workflows.overlap.stretch import StretchReplay
+from telha_queue.workflows.overlap.stretch import BEFORE_GAP, Interrupted, StretchReplay
 from telha_queue.workflows.replay import StepMismatch
 from telha_queue.workflows.steps import FEW_EVENTS, Step, has_input
 
@@ -82,13 +83,16 @@ class RecordingReplay(StretchReplay):
     def _store_apart(self, events: tuple[int, ...]) -> None:
         self.store_errors()
         for start in range(0, len(events), self._events_per_row):
-            number, now_us = self._last_number + 1, self.queue.now_us()
-            part = events[start : start + self._events_per_row]
-            marker = Step(number, "sleep", "asyncio events", now_us, now_us, overlaps=True, is_marker=True)
-            marker, row = super()._encode(marker, events=part, caller=MAIN_ID)
+            number = self._last_number + 1
+            marker, row = self._marker(number, "asyncio events", events[start : start + self._events_per_row])
             self.job._retrying(partial(self.job._write_rows, [(self.rows.step(number), row)]))
             self._history.remember(marker, len(row))
             self._last_number = self._highest = number
+
+    def _marker(self, number: int, name: str, events: tuple[int, ...]) -> tuple[Step, bytes]:
+        now_us = self.queue.now_us()
+        marker = Step(number, "sleep", name, now_us, now_us, overlaps=True, is_marker=True)
+        return super()._encode(marker, events=events, caller=MAIN_ID)
 
     def _encode(self, step: Step, **fields: Any) -> tuple[Step, bytes]:
         if (self.is_in_stretch or step.overlaps) and step.type != "restart":
@@ -110,16 +114,33 @@ class RecordingReplay(StretchReplay):
         withdrawn = []
         for each in self.raised.to_repeat(error):
             if (step := self._failures.stored_step(each)) is not None:
-                withdrawn.append(step)
+                withdrawn.append(step._replace(events=_events_before(step, each)))
                 self._failures.withdraw(each)
         if withdrawn:
             self._has_stored = False  # a test must not replay this run, which would repeat their steps
-            self.delete_rows(self.rows.step(step.number) for step in withdrawn)
             numbers = {step.number for step in withdrawn}
             self._last_number = max(self._last_number, self._highest)
             while self._last_number in numbers:
                 self._last_number -= 1
+            self._delete_steps(withdrawn)
             number = self._last_number + 1
             failed = withdrawn[0]._replace(number=number, ended_at=None, exception=None, events=(), is_marker=False)
             with self.writing() as tx:
                 self.put_open(tx, failed)
+
+    def _delete_steps(self, steps: list[Step]) -> None:
+        """Keep their events if other steps follow, because the order of those may depend on them."""
+        rows = []
+        for step in steps:
+            is_needed = step.events and step.number < self._last_number
+            row = self._marker(step.number, BEFORE_GAP, step.events)[1] if is_needed else None
+            rows.append((self.rows.step(step.number), row))
+        for batch in batches(rows, lambda pair: len(pair[1] or b"")):
+            self.job._write_rows(batch)
+
+
+def _events_before(step: Step, error: Exception) -> tuple[int, ...]:
+    """Omit the event that has interrupted a step, and its consequences, so that a retry gets its full time."""
+    if not isinstance(error, Interrupted):
+        return step.events
+    return step.events[: step.events.index(error.event)] if error.event in step.events else ()

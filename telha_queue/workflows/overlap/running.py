@@ -211,11 +211,11 @@ class Running:
                 self.cancelled.add(request)
                 request.function_task.cancel()
         if request.call.step is None:
-            request.interruption = self._replay.take_interruption(request.call)
+            request.interruption = self._replay.take_interruption(request.call, self._waiting.last_fired)
         else:
             self.interrupted.append(request)
             if self.is_after_event:
-                self.is_after_event, request.interruption = False, Interrupted()
+                self.is_after_event, request.interruption = False, Interrupted(self._waiting.last_fired)
         if request.interruption is not None:  # like an error, a timeout that is not handled must not recur in a retry
             self._replay.raised.add(request.interruption, request.branch)
         self._branches.wake()

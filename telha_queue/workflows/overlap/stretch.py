@@ -22,10 +22,15 @@ _UNORDERED = (
     "declare the workflow with unordered_branches=True"
 )
 ONE_AT_A_TIME = "only flow.step may overlap, so wait in one branch at a time, or make each branch a child workflow"
+BEFORE_GAP = "asyncio events before a retry"
+"""The name of a marker that has replaced a failed step, and has the events that came before that step."""
 
 
 class Interrupted(Exception):
     """Stands for the error of a step that an event has cancelled. The workflow never sees it."""
+
+    def __init__(self, event: int) -> None:
+        self.event = event
 
 
 class StretchReplay(Replay):
@@ -98,11 +103,11 @@ class StretchReplay(Replay):
         steps = (each for each in self.journal.steps(call.key) if each.caller in (call.caller, 0) or not each.alike)
         return (step := next(steps, None)) is not None and (step.spared if step.caller else is_unwinding)
 
-    def take_interruption(self, call: FlowCall) -> Interrupted | None:
+    def take_interruption(self, call: FlowCall, event: int) -> Interrupted | None:
         """Return the error of a call that has been cancelled, if an event did that in the run that stored it."""
         if not (interruptions := self._interruptions.get((call.key, call.caller))):
             return None
-        self._failures.on_replayed(interruptions.popleft(), error := Interrupted())
+        self._failures.on_replayed(interruptions.popleft(), error := Interrupted(event))
         return error
 
     def read_stretch(self) -> None:
@@ -126,8 +131,10 @@ class StretchReplay(Replay):
                 self.open_step, self._history.has_open_row = step, False  # another step's write must not delete it
             elif not step.is_marker:
                 self.journal.add(key_of(step), step)
-            else:
+            elif step.type == "step":
                 self._interruptions.setdefault((key_of(step), step.caller), deque()).append(step)
+            elif step.name == BEFORE_GAP:
+                self.journal.add_gap()
 
     @property
     def expected(self) -> Step | None:

@@ -20,6 +20,8 @@ class Waiting:
         """The requests whose steps have not begun."""
         self.ready: OrderedDict[Request | Event, None] = OrderedDict()
         """The requests whose functions have returned, and the events that are due, oldest first."""
+        self.last_fired = 0
+        """The key of the last event that has begun a turn."""
 
     def __bool__(self) -> bool:
         return bool(self.requests or self.events)
@@ -71,4 +73,5 @@ class Waiting:
     def fire(self, event: Event) -> None:
         """Begin a turn with an event."""
         self.forget(event)
+        self.last_fired = event.key
         event.fire()
