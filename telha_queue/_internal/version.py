@@ -1,3 +1,3 @@
 """The version, in a module that any part may import."""
 
-__version__ = "0.7.0"
+__version__ = "0.8.0"
