@@ -18,6 +18,7 @@ from telha_queue.model.workflow_rows import Rows, step_fields
 from telha_queue.workflows import read_steps
 from telha_queue.workflows.overlap import stored
 from telha_queue.workflows.steps import encode_step
+from tests.output_events import surviving
 from tests.seed import SEED
 from tests.selection import scaled
 from tests.workflows.asyncio_programs import Flaky, PlainFlow, Program, generate
@@ -457,6 +458,74 @@ def test_retry_of_a_failed_step_keeps_the_events_before_it(queue, clock, failure
     finish(run := Run(queue, flow_function), clock)
     assert (run.result(), len(runs)) == ("live", 2)
     assert [step.name for step in run.steps] == ["asyncio events before a retry", "report", "quote"]
+
+
+@pytest.mark.usefixtures("never_stalls")
+def test_retry_forgets_the_timeouts_that_no_stored_step_follows(queue, clock):
+    """The first step's row has the timeout of a task that was waiting for the lock. The last step is never stored."""
+    runs = []
+
+    async def flow_function(flow):
+        runs.append(None)
+        lock, has_timed_out = asyncio.Lock(), asyncio.Event()
+
+        async def fetch(item):
+            if len(runs) == 1:
+                await has_timed_out.wait()
+                raise Flaky
+            return item
+
+        async def timed(item):
+            try:
+                async with asyncio.timeout(0.01 if (item, len(runs)) == ("b", 1) else 3600), lock:
+                    return await flow.step("fetch", fetch, item)
+            finally:
+                has_timed_out.set()
+
+        return raise_first(await asyncio.gather(*map(timed, "abc"), return_exceptions=True))
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), len(runs)) == (["a", "b", "c"], 2)
+
+
+@pytest.mark.usefixtures("never_stalls")
+def test_events_of_a_failed_step_make_no_output_final():
+    app, runs = App("unused"), []
+
+    def fetch(item):
+        if len(runs) == 1 or item == "handled":
+            raise Flaky
+        return item
+
+    @app.workflow(output=str)
+    async def workflow(flow) -> list[str]:
+        runs.append(None)
+        flow.job.emit("started")
+
+        async def delayed():
+            await asyncio.sleep(0.001)  # sleep: an event that the failed step stores
+            return await flow.step("fetch", fetch, "a")
+
+        async def with_fallback():
+            await asyncio.wait([first])
+            with suppress(Flaky):
+                await flow.step("fetch", fetch, "handled")
+            return await flow.step("fetch", fetch, "b")
+
+        first = asyncio.create_task(delayed())
+        return raise_first(await asyncio.gather(first, with_fallback(), return_exceptions=True))
+
+    with app.testing():
+        assert (handle := workflow.enqueue()).result(10**8) == ["a", "b"]
+        assert handle.steps()[0].is_marker
+        assert surviving(handle.output()) == ["started"]
+
+
+def raise_first(outcomes):
+    for outcome in outcomes:
+        if isinstance(outcome, Exception):
+            raise outcome
+    return outcomes
 
 
 @pytest.mark.usefixtures("never_stalls")

@@ -129,10 +129,14 @@ class RecordingReplay(StretchReplay):
                 self.put_open(tx, failed)
 
     def _delete_steps(self, steps: list[Step]) -> None:
-        """Keep their events if other steps follow, because the order of those may depend on them."""
+        """Keep their events if stored steps follow, because the order of those may depend on them."""
+        unstored = {step.number for step in steps} | {step.number for step, _ in self._failures.held}
+        last_stored = self._last_number
+        while last_stored in unstored:
+            last_stored -= 1
         rows = []
         for step in steps:
-            is_needed = step.events and step.number < self._last_number
+            is_needed = step.events and step.number < last_stored
             row = self._marker(step.number, BEFORE_GAP, step.events)[1] if is_needed else None
             rows.append((self.rows.step(step.number), row))
         for batch in batches(rows, lambda pair: len(pair[1] or b"")):
