@@ -150,7 +150,7 @@ class UniqueConflict(JobError):
     def __init__(self, job_id: UUID, *, state: int, is_caller: bool = False) -> None:
         remedy = (
             "it is the job that makes this call, so its next run would not be stored; use Unique.one_waiting(key), "
-            "or skip the key in job.record.unique_key if no further run is needed"
+            "or, if no further run is needed, do not enqueue when the key equals job.record.unique_key"
             if is_caller
             else "if it belongs to another task, put each task's name in its keys"
         )

@@ -53,9 +53,9 @@ def _join_new_group() -> int:
 
 
 def kill_group_on_close(group: int, pipe: int) -> None:
-    """Have the kernel, or a shell outside Linux, kill a process group once a pipe is closed. It must stay empty.
+    """Have the kernel, or a shell outside Linux, kill a process group once a pipe is closed.
 
-    Unlike a thread, this also works while a handler holds the GIL.
+    Nothing may write to the pipe. Unlike a thread, this also works while a handler holds the GIL.
     """
     with suppress(OSError):  # a sandbox may not implement it
         if sys.platform == "linux" and IS_LINUX:

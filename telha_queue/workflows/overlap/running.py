@@ -28,7 +28,7 @@ R = TypeVar("R")
 
 RUN_HERE = object()
 """Delivered to a request whose function must run in the caller's task."""
-_OWN_TIMEOUT = "the asyncio timeout around it stops while the workflow is suspended, so pass timeout_secs to the call"
+_OWN_TIMEOUT = "an asyncio timeout stops while the workflow is suspended, so remove it and pass timeout_secs instead"
 
 
 class Running:
