@@ -430,6 +430,39 @@ def test_retry_of_a_failed_step_keeps_the_order_of_the_others(queue, clock, gap,
     assert (record.state, runs) == (JobState.COMPLETED, [["a", "b"]] * 2), record.last_error
 
 
+@pytest.mark.usefixtures("never_stalls")
+def test_replay_of_a_retry_lets_no_step_overtake_a_thread(queue, clock):
+    """The step that the first run has stored waits for the lock, so the steps of the retry have to overtake it."""
+    calls, runs = Calls(parse=[Flaky()]), []
+
+    async def flow_function(flow):
+        runs.append(order := [])
+        loop, lock, has_converted = asyncio.get_running_loop(), asyncio.Lock(), asyncio.Event()
+
+        async def convert():
+            async with lock:
+                await flow.step("parse", calls, "parse")
+                notifying = asyncio.create_task(notify())
+                await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(200), loop).result())
+                order.append("thread")
+                has_converted.set()
+            await notifying
+
+        async def notify():
+            await flow.step("notify", has_converted.wait)
+            order.append("notify")
+
+        async def other():
+            async with lock:
+                await flow.step("other", int)
+
+        raise_first(await asyncio.gather(convert(), other(), return_exceptions=True))
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, runs[1:]) == (JobState.COMPLETED, [["thread", "notify"]] * 2), record.last_error
+
+
 @pytest.mark.parametrize("failure", ["error", "timeout"])
 @pytest.mark.usefixtures("never_stalls")
 def test_retry_of_a_failed_step_keeps_the_events_before_it(queue, clock, failure):
