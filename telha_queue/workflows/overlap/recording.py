@@ -9,9 +9,9 @@ from telha_queue.facade.batching import batches
 from telha_queue.workflows.inputs import Call
 from telha_queue.workflows.overlap.calls import MAIN_ID, FlowCall
 from telha_queue.workflows.overlap.equal_calls import TELL_APART
-from telha_queue.workflows.overlap.stretch import BEFORE_GAP, Interrupted, StretchReplay
+from telha_queue.workflows.overlap.stretch import BEFORE_GAP, WITHDRAWN, Interrupted, StretchReplay, withdraws_timers
 from telha_queue.workflows.replay import StepMismatch
-from telha_queue.workflows.steps import FEW_EVENTS, Step, has_input
+from telha_queue.workflows.steps import FEW_EVENTS, Step, has_input, read_steps
 
 _EVENT_BYTES = 64
 """Of `max_payload_bytes`, for each event in a row. One takes at most 11, which leaves room for an error."""
@@ -82,9 +82,12 @@ class RecordingReplay(StretchReplay):
 
     def _store_apart(self, events: tuple[int, ...]) -> None:
         self.store_errors()
+        self._store_markers("asyncio events", events)
+
+    def _store_markers(self, name: str, events: tuple[int, ...]) -> None:
         for start in range(0, len(events), self._events_per_row):
             number = self._last_number + 1
-            marker, row = self._marker(number, "asyncio events", events[start : start + self._events_per_row])
+            marker, row = self._marker(number, name, events[start : start + self._events_per_row])
             self.job._retrying(partial(self.job._write_rows, [(self.rows.step(number), row)]))
             self._history.remember(marker, len(row))
             self._last_number = self._highest = number
@@ -108,39 +111,57 @@ class RecordingReplay(StretchReplay):
         return super().open_rows(step) if self.open_step is None else []
 
     def _withdraw_errors(self, error: Exception) -> None:
-        """Delete the stored errors that the workflow has not handled, so that a retry runs their steps."""
+        """Withdraw the stored errors that the workflow has not handled, so that a retry repeats their causes."""
         if any(step.overlaps and not self.raised.has(each) for step, each in self._failures.held):
             self.store_errors()  # the step that has handled one had no time to begin
-        withdrawn = []
-        for each in self.raised.to_repeat(error):
-            if (step := self._failures.stored_step(each)) is not None:
-                withdrawn.append(step._replace(events=_events_before(step, each)))
+        steps, timers = [], set()
+        for each, timer in self.raised.to_repeat(error):
+            if timer is not None:
+                timers.add(timer)
+            elif (step := self._failures.stored_step(each)) is not None:
+                steps.append(step._replace(events=_events_before(step, each)))
                 self._failures.withdraw(each)
-        if withdrawn:
-            self._has_stored = False  # a test must not replay this run, which would repeat their steps
-            numbers = {step.number for step in withdrawn}
-            self._last_number = max(self._last_number, self._highest)
-            while self._last_number in numbers:
-                self._last_number -= 1
-            self._delete_steps(withdrawn)
-            number = self._last_number + 1
-            failed = withdrawn[0]._replace(number=number, ended_at=None, exception=None, events=(), is_marker=False)
-            with self.writing() as tx:
-                self.put_open(tx, failed)
+        if not (steps or timers):
+            return
+        # The error of another method keeps its number, under which the rows of its children are stored.
+        failed = steps + [step for step, _ in self._failures.held if step.type == "step"]
+        unstored = {step.number for step in failed}
+        self._last_number = max(self._last_number, self._highest)
+        while self._last_number in unstored:
+            self._last_number -= 1
+        self._delete_steps(steps)
+        if stored_timers := self._stored_among(timers):
+            self._store_markers(WITHDRAWN, stored_timers)
+        if steps or stored_timers:
+            self._has_stored = False  # a test must not replay this run, which would repeat them
+            if failed:
+                self._show_as_failed(failed[0])
 
     def _delete_steps(self, steps: list[Step]) -> None:
         """Keep their events if stored steps follow, because the order of those may depend on them."""
-        unstored = {step.number for step in steps} | {step.number for step, _ in self._failures.held}
-        last_stored = self._last_number
-        while last_stored in unstored:
-            last_stored -= 1
         rows = []
         for step in steps:
-            is_needed = step.events and step.number < last_stored
+            is_needed = step.events and step.number < self._last_number
             row = self._marker(step.number, BEFORE_GAP, step.events)[1] if is_needed else None
             rows.append((self.rows.step(step.number), row))
         for batch in batches(rows, lambda pair: len(pair[1] or b"")):
             self.job._write_rows(batch)
+
+    def _stored_among(self, timers: set[int]) -> tuple[int, ...]:
+        """Return those that a replay would fire. Most timeouts end the run before any step can store them."""
+        stored: set[int] = set()
+        for step in read_steps(self.queue, self.job.scope, self.job.job_id) if timers else ():
+            if withdraws_timers(step):
+                stored.difference_update(step.events)
+            elif step.ended_at is not None:
+                stored.update(timers.intersection(step.events))
+        return tuple(sorted(stored))
+
+    def _show_as_failed(self, step: Step) -> None:
+        """Show operators a failed step after those that remain stored."""
+        step = step._replace(number=self._last_number + 1, ended_at=None, exception=None, events=(), is_marker=False)
+        with self.writing() as tx:
+            self.put_open(tx, step)
 
 
 def _events_before(step: Step, error: Exception) -> tuple[int, ...]:

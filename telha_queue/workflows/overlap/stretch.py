@@ -12,6 +12,7 @@ from telha_queue.workflows.history import History
 from telha_queue.workflows.overlap.calls import MAIN_ID, FlowCall
 from telha_queue.workflows.overlap.errors import RaisedErrors
 from telha_queue.workflows.overlap.journal import Identity, Journal, identity_of, key_of
+from telha_queue.workflows.overlap.timeouts import LastTimeouts
 from telha_queue.workflows.remedies import DEFAULT_REMEDIES
 from telha_queue.workflows.replay import Replay, StepMismatch
 from telha_queue.workflows.shared_output import SharedOutput
@@ -24,6 +25,8 @@ _UNORDERED = (
 ONE_AT_A_TIME = "only flow.step may overlap, so wait in one branch at a time, or make each branch a child workflow"
 BEFORE_GAP = "asyncio events before a retry"
 """The name of a marker that has replaced a failed step, and has the events that came before that step."""
+WITHDRAWN = "asyncio timeouts to retry"
+"""The name of a marker whose events are timers in earlier rows, which a replay must not fire."""
 
 
 class Interrupted(Exception):
@@ -31,6 +34,11 @@ class Interrupted(Exception):
 
     def __init__(self, event: int) -> None:
         self.event = event
+
+
+def withdraws_timers(step: Step) -> bool:
+    """Whether a step is a marker named `WITHDRAWN`."""
+    return step.is_marker and (step.type, step.name) == ("sleep", WITHDRAWN)
 
 
 class StretchReplay(Replay):
@@ -47,6 +55,7 @@ class StretchReplay(Replay):
         self.new_events: list[int] = []
         """The next step stores them."""
         self.raised = RaisedErrors()
+        self.last_timeouts = LastTimeouts()
         self._highest = 0
         """The highest number among the steps that have been read or stored, whether or not a call has taken them."""
         self._interruptions: dict[tuple[Hashable, int], deque[Step]] = {}
@@ -117,8 +126,9 @@ class StretchReplay(Replay):
                 self._events_read_of = step
                 if step.overlaps and self._history.is_deleted(step.number - 1):
                     self.journal.add_gap()
+                apply = self.journal.withdraw if withdraws_timers(step) else self.journal.add
                 for event in step.events:
-                    self.journal.add(event)
+                    apply(event)
             if not step.overlaps:
                 return
             self._history.pop()  # `History` has read past them
