@@ -15,18 +15,17 @@ from typing import Any
 
 from telha_queue._internal._arguments import samples
 from telha_queue.job import JobSpec
-from telha_queue.workflows.inputs import Call, arguments_of, value_digest
+from telha_queue.workflows.inputs import SCALARS, Call, arguments_of, value_digest
 from telha_queue.workflows.values import extra_fields_of, fields_of
 
 _SPECS_PER_KIND = 8
 _DIGEST_CHARACTERS = 8
-_SCALARS = frozenset([str, int, float, bool, bytes, type(None)])
 
 
 def layouts_of(call: Call) -> dict[str, str]:
     """Return the layouts in a call's arguments, by the name of the class. A spec has one for its kind."""
     args, kwargs = arguments_of(*call)
-    if not kwargs and _SCALARS.issuperset(map(type, args)):
+    if not kwargs and SCALARS.issuperset(map(type, args)):
         return {}
     names: defaultdict[str, set[str]] = defaultdict(set)
     specs: Counter[str] = Counter()

@@ -25,6 +25,7 @@ from tests.compat import (
     stored_order,
     stored_output,
     stored_overlap,
+    stored_row_keys,
     stored_timeout,
     stored_waits,
 )
@@ -188,6 +189,18 @@ def test_stored_timeout_that_was_withdrawn_does_not_recur(app):
     app.queue.retry(ACME, handle.job_id)
     run_due(app.queue, app.tasks)
     assert handle.result(0) == "ready"
+
+
+@pytest.mark.parametrize("app", ["format_1_row_keys"], indirect=True)
+@pytest.mark.parametrize("order_id", [1, 2])
+def test_stored_primary_key_is_compared(app, order_id):
+    handle = stored_row_keys.declare(app, order_id).handle(app.queue.list(ACME, kinds="bill")[0].job_id)
+    handle.signal("end", True)
+    run_due(app.queue, app.tasks)
+    if order_id == 1:
+        assert handle.result(0) == 1
+    else:
+        assert "another database row" in handle.record().last_error
 
 
 @pytest.mark.parametrize("app", ["format_1_captures"], indirect=True)

@@ -117,7 +117,7 @@ class Running:
     def _begin_step(self, request: Request) -> Step:
         call = self._replay.caller = request.call
         return request.context.run(
-            self._replay.begin, "step", call.name, call.digest or "", call.arguments, call.captured
+            self._replay.begin, "step", call.name, call.digest or "", call.arguments, call.captured, call.row_keys
         )
 
     def _start(self, request: Request) -> None:

@@ -1,0 +1,68 @@
+"""Compares the ORM objects in the calls of steps by their primary keys, which the digest of plain data omits.
+
+A loop over a query whose result has changed would otherwise give each row the stored value of another.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import lru_cache, partial
+from operator import attrgetter
+from types import FunctionType, MethodType
+from typing import Any
+
+from telha_queue.workflows.inputs import SCALARS, arguments_of, canonical, captured_variables, value_digest
+
+RowKeys = dict[str, str]
+"""A digest for each input that is a saved row, or a collection of them, by its position or name."""
+
+
+def row_keys_of(function: object, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> RowKeys | None:
+    """Return the keys in a call, or None if it has none."""
+    if "django.db.models" not in sys.modules and "sqlalchemy.orm" not in sys.modules:
+        return None
+    if args and not kwargs and type(function) is FunctionType and SCALARS.issuperset(map(type, args)):
+        return None
+    inputs = _inputs(function, args, kwargs)
+    return {str(label): value_digest(keys) for label, value in inputs if (keys := _keys_of(value))} or None
+
+
+def are_other_rows(stored: RowKeys, given: RowKeys) -> bool:
+    """Only rows that are saved in both runs count, because a replay omits the step that saves or deletes one."""
+    return any(stored.get(label, digest) != digest for label, digest in given.items())
+
+
+def _inputs(function: Any, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> Iterator[tuple[int | str, object]]:
+    if type(function) is partial:
+        function, args, kwargs = function.func, *arguments_of(function, args, kwargs)
+    yield from enumerate(args)
+    yield from kwargs.items()
+    if type(function) is MethodType:
+        yield "self", function.__self__
+    elif type(function) is FunctionType and not (args or kwargs):
+        yield from enumerate(function.__defaults__ or ())
+        yield from captured_variables(function)
+
+
+def _keys_of(value: Any) -> list[str]:
+    """Return no keys unless every row has one. They are sorted, because a query need not have an order."""
+    keys = []
+    rows: Iterable[object] = value if type(value) in (list, tuple, set, frozenset) else (value,)
+    for row in rows:
+        if (read_key := _key_reader(type(row))) is None or (key := read_key(row)) is None:
+            return []
+        keys.append(canonical(key))
+    return sorted(keys)
+
+
+@lru_cache(1024)
+def _key_reader(cls: type) -> Callable[[Any], object] | None:
+    """Return a function that gives an object's primary key without a query, if the class is a model."""
+    if issubclass(cls, getattr(sys.modules.get("django.db.models"), "Model", ())):
+        return attrgetter("pk")
+    if (mapper_class := getattr(sys.modules.get("sqlalchemy.orm"), "Mapper", None)) is not None:
+        inspect = sys.modules["sqlalchemy"].inspect
+        if isinstance(inspect(cls, raiseerr=False), mapper_class):
+            return lambda row: inspect(row).identity
+    return None
