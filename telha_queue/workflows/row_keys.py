@@ -6,7 +6,7 @@ A loop over a query whose result has changed would otherwise give each row the s
 from __future__ import annotations
 
 import sys
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import lru_cache, partial
 from operator import attrgetter
 from types import FunctionType, MethodType
@@ -48,9 +48,9 @@ def _inputs(function: Any, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> 
 def _keys_of(value: Any) -> list[str]:
     """Return no keys unless every row has one. They are sorted, because a query need not have an order."""
     keys = []
-    rows: Iterable[object] = value if type(value) in (list, tuple, set, frozenset) else (value,)
-    for row in rows:
-        if (read_key := _key_reader(type(row))) is None or (key := read_key(row)) is None:
+    for row in value if type(value) in (list, tuple, set, frozenset) else (value,):
+        cls: type = type(row)
+        if (read_key := _key_reader(cls)) is None or (key := read_key(row)) is None:
             return []
         keys.append(canonical(key))
     return sorted(keys)
