@@ -37,3 +37,16 @@ def test_stored_run_with_layouts_refuses_another_prompt(app):
     with pytest.raises(NotEnded, match="StepMismatch: agent 'support' has another prompt"):
         resume(app, effects := [], prompt="changed")
     assert effects == []
+
+
+@pytest.mark.parametrize("app", ["format_1_agent_launches", "format_1_agent_ids"], indirect=True)
+def test_stored_runs_keep_their_ids(app):
+    from tests.compat.stored_agent_ids import declare
+
+    chat = declare(app)
+    [job] = app.queue.list(kinds="chat")
+    assert len(chat.handle(job.job_id).steps()) > 20
+    run_due(app.queue, [chat.task])
+    ids = chat.handle(job.job_id).result(0)
+    assert [len({*each}) for each in ids] == [1] * 5
+    assert len({each[0] for each in ids}) == 5

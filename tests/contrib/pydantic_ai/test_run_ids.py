@@ -2,13 +2,17 @@
 
 import asyncio
 from collections import defaultdict
+from contextlib import nullcontext
+from itertools import count
+from random import Random
 from uuid import UUID
 
 import pytest
-from pydantic_ai import ModelMessagesTypeAdapter
+from pydantic_ai import FunctionToolset, ModelMessagesTypeAdapter, RunContext
 
-from telha_queue import App, AsyncFlow
+from telha_queue import App, AsyncFlow, JobState, QueueConfig
 from telha_queue.errors import JobFailed
+from telha_queue.testing import memory_queue
 from telha_queue.worker import Permanent
 from tests.contrib.pydantic_ai.support import Script
 from tests.workflows.harness import Calls, Run, pass_turns
@@ -69,14 +73,6 @@ async def beside_a_step(flow, ask, is_replay):
     await task
 
 
-@pytest.mark.parametrize("shape", [in_turn, gathered, in_a_group, in_the_background, beside_a_step])
-def test_ids_are_the_same_in_a_replay_and_differ_between_jobs(queue, shape):
-    first, second = ids_by_prompt(queue, shape), ids_by_prompt(queue, shape)
-    for prompt, [pair] in first.items():
-        assert [str(UUID(each)) for each in pair] == [*pair]
-        assert second[prompt].isdisjoint([pair])
-
-
 async def reordered(flow, ask, is_replay):
     async def branch(index):
         await pass_turns(3 - index if is_replay else 1 + index)
@@ -120,9 +116,128 @@ async def in_nested_gathers(flow, ask, is_replay):
     await asyncio.gather(*map(branch, range(2)))
 
 
-@pytest.mark.parametrize("shape", [reordered, after_steps, behind_a_shared_semaphore, around_a_step, in_nested_gathers])
-def test_runs_that_start_in_another_order_do_not_exchange_ids(queue, shape):
-    assert len(ids_by_prompt(queue, shape)) > 2
+STARTED_AT_ONCE = [in_turn, gathered, in_a_group, in_the_background, beside_a_step]
+STARTED_LATER = [reordered, after_steps, behind_a_shared_semaphore, around_a_step, in_nested_gathers]
+
+
+@pytest.mark.parametrize("shape", STARTED_AT_ONCE + STARTED_LATER)
+def test_ids_are_the_same_in_a_replay_and_differ_between_jobs(queue, shape):
+    first, second = ids_by_prompt(queue, shape), ids_by_prompt(queue, shape)
+    for prompt, [pair] in first.items():
+        assert [str(UUID(each)) for each in pair] == [*pair]
+        assert second[prompt].isdisjoint([pair])
+
+
+def random_program(rng, names, depth=3):
+    """Return a tree of steps and runs. An inner node awaits them in turn, together, under a limit or in a pool."""
+    if depth < 3 and (not depth or rng.random() < 0.4):
+        return rng.choice(["run", "run", "step"]), next(names), rng.randrange(30)
+    kind = rng.choice(["gather", "limit", "pool"] + ["in turn"] * 3 * (depth < 3))
+    return kind, next(names), [random_program(rng, names, depth - 1) for _ in range(rng.randint(2, 3))]
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_random_program_keeps_its_ids_through_failures_and_replays(clock, seed):
+    rng, ids = Random(seed), defaultdict(set)
+    program = random_program(rng, map(str, count()))
+    failures = [Permanent(), Permanent(), ConnectionError()]
+
+    async def work(turns):
+        await pass_turns(turns)
+        if failures and rng.random() < 0.3:
+            raise failures.pop(rng.randrange(len(failures)))
+
+    async def charge(context: RunContext[int]) -> None:
+        ids[context.prompt].add((context.run_id, context.conversation_id))
+        await work(context.deps)
+
+    async def execute(flow, node, semaphore=None):
+        kind, name, content = node
+        async with semaphore or nullcontext():
+            if kind == "run":
+                result = await agent.run(name, deps=content)
+                ids[name].add((result.run_id, result.conversation_id))
+            elif kind == "step":
+                await flow.step(name, work, content)
+            elif kind == "in turn":
+                for child in content:
+                    await execute(flow, child)
+            else:
+                limit, left = asyncio.Semaphore(1) if kind == "limit" else None, iter(content)
+                if kind == "pool":
+                    tasks = [asyncio.create_task(execute(flow, ("in turn", name, left))) for _ in range(2)]
+                else:
+                    tasks = [asyncio.create_task(execute(flow, child, limit)) for child in content]
+                await asyncio.wait(tasks)  # the others go on after a failure, which leaves a gap in the stored order
+                await asyncio.gather(*tasks)
+
+    async def workflow(flow):
+        await execute(flow, program)
+        await flow.wait("resume")
+
+    agent = Script("charge").agent(charge, deps_type=int)
+    with memory_queue(QueueConfig(backoff_base_secs=0), clock) as queue:
+        run = Run(queue, workflow)
+        while (record := run.run()).state is JobState.DEAD:
+            assert "Permanent" in record.last_error
+            run.retry()
+        run.signal("resume")
+        run.result()
+    assert {len(each) for each in ids.values()} == {1}
+    assert len({each for [pair] in ids.values() for each in pair}) == 2 * len(ids)
+
+
+@pytest.mark.parametrize("is_late", [False, True], ids=["own tool", "tool of the run"])
+def test_tool_keeps_its_ids_after_a_deploy_has_renamed_its_task(queue, is_late):
+    seen, send = [], Calls(charge=[Permanent()])
+
+    async def charge(context: RunContext) -> None:
+        seen.append((context.run_id, context.conversation_id))
+        send("charge")
+
+    async def before():
+        await agent.run("go", toolsets=[FunctionToolset([charge])] if is_late else [])
+
+    async def after():
+        await before()
+
+    async def workflow(_flow):
+        await asyncio.create_task(after() if seen else before())
+
+    agent = Script("charge").agent(*([] if is_late else [charge]))
+    (run := Run(queue, workflow)).run()
+    run.retry()
+    run.result()
+    assert seen == [seen[0]] * 2
+
+
+@pytest.mark.parametrize(("before", "after"), [("ab", "ba"), ("ab", "b"), ("a", "xa")])
+@pytest.mark.parametrize("limit", [1, 2])
+def test_run_that_would_receive_the_id_of_another_stops_the_workflow(queue, before, after, limit):
+    agent = (script := Script()).agent()
+
+    def asking(prompts, *, has_own_ids=False):
+        async def workflow(flow):
+            async def ask(prompt):
+                async with semaphore:
+                    await agent.run(prompt, run_id=prompt if has_own_ids else None)
+
+            semaphore = asyncio.Semaphore(limit)
+            await asyncio.gather(*map(ask, prompts))
+            await flow.wait("resume")
+
+        return workflow
+
+    (run := Run(queue, asking(before))).run()
+    run.function = asking(after)
+    run.signal("resume")
+    assert run.run().last_error.startswith("StepMismatch")
+    assert script.requests == len(before)
+    if after == "ba":
+        assert "pass your own run_id" in run.record.last_error
+        run.function = asking(after, has_own_ids=True)
+        run.retry()
+        run.result()
 
 
 def test_run_with_its_own_id_keeps_its_conversation(queue):
