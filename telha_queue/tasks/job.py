@@ -279,10 +279,12 @@ class Job(JobBase):
     def completing(self, *, result: bytes | None = None, value: object = _NO_VALUE, using: object = None) -> Completing:
         """Open a `Transaction` that completes this job atomically with the other operations in the block.
 
-        Data stored with `put` and enqueued jobs exist if and only if the job is completed. This should be the
-        handler's last action. If the lease is lost, the end of the block raises LeaseConflict and nothing is written,
-        unless the worker's `late` setting accepts the completion. Raises JobError in a task with `process=True`.
-        On an event loop, use `async with`.
+        What the block stores and enqueues through the transaction exists if and only if the job is completed. A task's
+        own `enqueue` is not part of it, and takes effect at once.
+
+        The block should be the handler's last action. If the lease is lost, its end raises LeaseConflict and nothing is
+        written, unless the worker's `late` setting accepts the completion. Raises JobError in a task with
+        `process=True`. On an event loop, use `async with`.
 
         `value` is stored as the result through the task's codec, and `result` as it is. The handler's return value
         comes too late to be stored. If the task's result cannot be None, a call without either therefore raises
