@@ -1,4 +1,4 @@
-"""The job whose handler is running, and the rules for what it enqueues. Every enqueue path calls `check_enqueue`.
+"""The job whose handler is running, and the rules for what it enqueues. Every enqueue path applies them.
 
 A handler's enqueue is refused if:
 
@@ -97,7 +97,7 @@ def running_record() -> JobRecord | None:
 
 
 def check_enqueue(queue: _Queue, scope: Scope, new_jobs: Sequence[NewJob]) -> None:
-    """Raise if the running handler must not enqueue these jobs. It blocks only if `may_read`."""
+    """Raise if the running handler must not enqueue these jobs. It may read from the queue."""
     _check_handler(queue, scope, new_jobs)
     _check_keys(queue, scope, new_jobs)
 
@@ -129,9 +129,12 @@ def check_transaction(queue: _Queue, work: WriteSet) -> None:
         _check_keys(queue, scope, [new for new in new_jobs if new.unique and not _frees_key(work, scope, new)])
 
 
-def may_read(queue: _Queue, scope: Scope, new: NewJob) -> bool:
-    """Whether `check_enqueue` might read from the queue now."""
-    return _job_in_doubt(queue, scope) is not None or _holder_of_key(scope, new) is not None
+def try_check_enqueue(queue: _Queue, scope: Scope, new: NewJob) -> bool:
+    """Like `check_enqueue`, but return False, with nothing checked, if that might need a read. Does not block."""
+    if _job_in_doubt(queue, scope) is not None or _holder_of_key(scope, new) is not None:
+        return False
+    _check_workflow((new,))
+    return True
 
 
 def renewed_at(record: JobRecord) -> int:
@@ -156,14 +159,18 @@ def confirm_lease(queue: _Queue, lease: JobRecord | Lease) -> bool:
 
 def _check_handler(queue: _Queue, scope: Scope, new_jobs: Sequence[NewJob]) -> None:
     """Apply the rules that refuse a whole call."""
+    _check_workflow(new_jobs)
+    if (job := _job_in_doubt(queue, scope)) is not None:
+        _confirm(queue, job)
+
+
+def _check_workflow(new_jobs: Sequence[NewJob]) -> None:
     current = running.get()
     if type(current) is not RunningBatch and current._workflow is not None:
         for new in new_jobs:
             if new.idempotency_key is None and new.kind not in _REPEATABLE_KINDS:
                 current._workflow.on_enqueue(new.kind)
                 break
-    if (job := _job_in_doubt(queue, scope)) is not None:
-        _confirm(queue, job)
 
 
 def _job_in_doubt(queue: _Queue, scope: Scope) -> Any:
