@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from functools import lru_cache
 from typing import Any
 
@@ -24,7 +23,7 @@ def encode_signal(name: str, value: Any, config: QueueConfig) -> bytes:
     max_bytes = config.max_payload_bytes - _largest_wait_bytes(name)
     if len(encoded) > max_bytes:
         raise too_large(f"the value of signal {name!r}", len(encoded), max(max_bytes, 0))
-    _check_decodable(name, json.loads(encoded))
+    _check_decodable(name, JSON.decode_result(encoded))
     return encoded
 
 
