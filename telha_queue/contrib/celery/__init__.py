@@ -42,10 +42,16 @@ Redelivery:
   foresees `worker_max_memory_per_child` from the process's peak memory in /proc. Without /proc, or if the process takes
   over five seconds to exit, a kill during its replacement can make one waiting task dead.
 
-When a write fails, after `patience_secs` or at once on a full disk:
+Outages and full disks:
 - A task whose start cannot be recorded does not begin, and returns to the queue.
-- The worker keeps trying to record an outcome. If the lease expires first, the task counts as interrupted.
-- A result that was not stored stays PENDING, its job is dead and its chord fails.
+- A worker and its tasks wait for the queue whenever they use the result backend or publish a task. The wait counts
+  toward the task's time limits. Events and control messages do not wait.
+- `result_backend_always_retry = False` or a `result_backend_max_retries` turns the wait off for results, and
+  `task_publish_retry = False` for messages. A result that is then not stored stays PENDING, and its job is dead.
+- A lease stays valid past its deadline until the reaper or a worker ends it. After that, a success still completes a
+  job that is waiting to be delivered again. Otherwise a task with `acks_late` runs again, and the job of any other is
+  dead as interrupted. Its result, chain and chord are unaffected by that.
+- A pool process that was spawned instead of forked cannot learn of a shutdown, so it waits for at most an hour.
 
 Limits and priorities:
 - The message header `telha_cost` sets a job's cost under a `cost_rate` limit. `self.retry()` keeps it and
@@ -114,6 +120,8 @@ try:
     from kombu.transport import TRANSPORT_ALIASES
 
     import telha_queue.contrib.celery.scheduled  # noqa: F401  # extends remote control
+    from telha_queue.contrib.celery.outages import ShutdownStep, begin_shutdown
+    from telha_queue.contrib.celery.overflow import in_worker
 except ImportError as error:
     raise ConfigError(f"Celery dependencies are missing ({error}): {install_command('celery')}") from error
 
@@ -131,9 +139,17 @@ def _add_bootstep(sender: Any, **_: object) -> None:
     from telha_queue.contrib.celery.worker import Step
 
     sender.app.steps["consumer"].add(Step)
+    sender.app.steps["worker"].add(ShutdownStep)
+
+
+def _enter_worker(**_: object) -> None:
+    """With any broker, the consuming thread stores the failure of a task that has lost its process."""
+    in_worker.set(True)
 
 
 TRANSPORT_ALIASES["telha"] = "telha_queue.contrib.celery.transport:Transport"
 BACKEND_ALIASES["telha"] = "telha_queue.contrib.celery.backend:Backend"
 signals.worker_init.connect(_enable_mingle)
 signals.worker_init.connect(_add_bootstep)
+signals.worker_ready.connect(_enter_worker)
+signals.worker_shutting_down.connect(begin_shutdown)

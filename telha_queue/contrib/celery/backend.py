@@ -30,6 +30,7 @@ from vine import barrier  # type: ignore[import-untyped]
 from telha_queue.contrib.celery.chords import KEEP_SECS, Chord, Contents
 from telha_queue.contrib.celery.leases import log
 from telha_queue.contrib.celery.location import DEFAULT_PATIENCE_SECS, Location
+from telha_queue.contrib.celery.outages import Caller, attempt, persist
 from telha_queue.contrib.celery.store import ExpiringStore
 from telha_queue.errors import PayloadTooLarge, StorageError, StoreClosed, TooBusy
 
@@ -61,6 +62,8 @@ class Backend(KeyValueStoreBackend):
         policy = options.get("retry_policy")
         policy_secs = _retry_secs({**self.retry_policy, **policy}) if policy else DEFAULT_PATIENCE_SECS
         self._patience_secs = options.get("patience_secs", policy_secs)
+        forbids_retries = app.conf.value_set_for("result_backend_always_retry") and not self.always_retry
+        self._call: Caller = attempt if forbids_retries or self.max_retries != math.inf else persist
         self._is_chord_ordered = options.get("result_chord_ordered", True)
         self.callbacks = Callbacks()
         self._stores: dict[str, ExpiringStore] = {}
@@ -91,6 +94,12 @@ class Backend(KeyValueStoreBackend):
 
     # Results
 
+    def store_result(self, task_id: str, result: Any, *args: Any, **kwargs: Any) -> Any:
+        """Celery reads the state first, so as not to overwrite a success. After an outage, it must read it again."""
+        # This is how Celery reports a cancelled task, in the signal handler of a cold shutdown, which must not wait.
+        call = attempt if isinstance(result, exceptions.Retry) else self._call
+        return call(super().store_result, task_id, result, *args, **kwargs)
+
     def get(self, key: bytes) -> bytes | None:
         return self._store("celery.results").get(key)
 
@@ -114,9 +123,9 @@ class Backend(KeyValueStoreBackend):
             pass
 
     def _store(self, family: str) -> ExpiringStore:
-        queue, store = self._location.open(self._patience_secs), self._stores.get(family)
+        queue, store = self._call(self._location.open, self._patience_secs), self._stores.get(family)
         if store is None or store.queue is not queue:  # a forked child has its own queue
-            store = self._stores[family] = ExpiringStore(queue, family)
+            store = self._stores[family] = ExpiringStore(queue, family, self._call)
         return store
 
     # Waiting

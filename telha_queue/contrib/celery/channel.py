@@ -7,6 +7,7 @@ import re
 from contextlib import ExitStack, suppress
 from functools import partial
 from typing import Any
+from uuid import uuid4
 
 from celery import current_app
 from celery.backends.rpc import RPCBackend
@@ -19,6 +20,7 @@ from telha_queue.contrib.celery.consumers import Consumers
 from telha_queue.contrib.celery.erased import require_not_erased
 from telha_queue.contrib.celery.messages import RawMessage, kind_prefix, to_job
 from telha_queue.contrib.celery.options import Options
+from telha_queue.contrib.celery.outages import Caller, attempt, persist
 from telha_queue.contrib.celery.overflow import Overflow, continues_accepted_work
 from telha_queue.contrib.celery.periodic import Periodic
 from telha_queue.contrib.celery.revocations import Revocations
@@ -38,7 +40,7 @@ class Channel(virtual.Channel):
     """A channel. It inherits the declaration of exchanges, and replaces routing and consuming."""
 
     def __init__(self, connection: Any, **kwargs: Any) -> None:
-        self._queue: Queue = connection.open_queue()
+        self._queue: Queue = _caller(is_control=False)(connection.open_queue)
         super().__init__(connection, **kwargs)
         self._options: Options = connection.options
         self._bindings = Bindings(self._queue, self._options)
@@ -64,7 +66,12 @@ class Channel(virtual.Channel):
             self._transient.setdefault(queue, set())
 
     def _size(self, queue: str) -> int:
-        return self._queue.counts(self._options.scope_of(queue), kind_prefix(queue))[JobState.PENDING]
+        counts = self._caller_for(queue)(self._queue.counts, self._options.scope_of(queue), kind_prefix(queue))
+        return counts[JobState.PENDING]
+
+    def _caller_for(self, queue: str) -> Caller:
+        """A publisher declares and binds a queue before its first message."""
+        return _caller(is_control=self._options.scope_of(queue) == self._options.control_scope)
 
     def _purge(self, queue: str) -> int:
         scope, purged = self._options.scope_of(queue), 0
@@ -81,7 +88,7 @@ class Channel(virtual.Channel):
         binding = Binding(exchange, routing_key or "", queue, self.typeof(exchange).type, queue in self._transient)
         if binding.is_transient and all(other.queue != queue for other in self._bindings.find()):
             drop_abandoned(self._queue, self._options.scope_of(queue), kind_prefix(queue))  # a predecessor's messages
-        self._bindings.add(binding)
+        self._caller_for(queue)(self._bindings.add, binding)
         if binding.is_transient:
             self._transient[queue].add(binding)
 
@@ -112,6 +119,11 @@ class Channel(virtual.Channel):
 
     def basic_publish(self, message: RawMessage, exchange: str, routing_key: str, **kwargs: Any) -> None:
         """Enqueue a job for each matching queue. As in AMQP, a message that matches none is dropped."""
+        call = _caller(is_control="correlation_id" not in message["properties"])  # only tasks and results have one
+        for scope, job in call(self._jobs_of, message, exchange, routing_key):
+            self._enqueue(scope, job, call)
+
+    def _jobs_of(self, message: RawMessage, exchange: str, routing_key: str) -> list[tuple[Scope, JobSpec]]:
         message["properties"]["delivery_info"].update(exchange=exchange, routing_key=routing_key)
         message["properties"].pop("body_encoding", None)  # `celery migrate` copies it, but decodes the body
         if exchange and exchange.endswith(".pidbox") and not exchange.startswith("reply."):
@@ -120,16 +132,19 @@ class Channel(virtual.Channel):
             message["properties"].setdefault("expiration", str(round(expires_secs * 1000)))
         routes = self._routes(exchange, routing_key) if exchange else {routing_key: False}
         limit_bytes = self._queue.config.max_payload_bytes
+        jobs = []
         for name, is_transient in routes.items():
             job = to_job(name, message, self._options.max_attempts, self._queue.now_us(), is_transient, limit_bytes)
             if job.not_before:
                 self._revocations.note_eta(message, job.not_before)
-            self._enqueue(self._options.scope_of(name), job._replace(group=_group_of(message), cost=_cost_of(message)))
+            jobs.append((self._options.scope_of(name), job._replace(group=_group_of(message), cost=_cost_of(message))))
+        return jobs
 
-    def _enqueue(self, scope: Scope, job: JobSpec) -> None:
-        require_not_erased(self._queue, self._broker, scope)
+    def _enqueue(self, scope: Scope, job: JobSpec, call: Caller) -> None:
+        call(require_not_erased, self._queue, self._broker, scope)
         try:
-            self._queue.enqueue(
+            call(
+                self._queue.enqueue,
                 scope,
                 job.kind,
                 job.payload,
@@ -140,11 +155,12 @@ class Channel(virtual.Channel):
                 expires_secs=job.expires_secs,
                 group=job.group,
                 cost=job.cost,
+                idempotency_key=uuid4().hex if call is persist else None,  # a failed write may have been stored
             )
         except BacklogFull:
             if scope != self._options.control_scope and not continues_accepted_work():
                 raise
-            Overflow(self._queue).add(scope, job)
+            Overflow(self._queue).add(scope, job, call)
 
     def _routes(self, exchange: str, routing_key: str) -> dict[str, bool]:
         """Return the names of the matching queues, each with whether it is transient."""
@@ -225,6 +241,12 @@ class Channel(virtual.Channel):
                 steps.callback(self.consumers.close)
                 while self._cancellations:
                     steps.push(self._cancellations.popitem()[1])
+
+
+def _caller(*, is_control: bool) -> Caller:
+    """A worker waits for the queue in order to publish a task or a result, but not an event or a control message."""
+    waits = not is_control and continues_accepted_work() and current_app.conf.task_publish_retry
+    return persist if waits else attempt
 
 
 def _reply_expires_secs(message: RawMessage, queue_name: str) -> float | None:

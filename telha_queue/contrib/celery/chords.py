@@ -141,7 +141,8 @@ class Chord:
         queue, name = self._store.queue, hashlib.sha256(self._prefix).hexdigest()
         payload = uuid4().bytes + task_id.encode()
         while self._get(_SIZE) is not None:
-            claim = queue.enqueue(
+            claim = self._store.call(
+                queue.enqueue,
                 _CLAIM_SCOPE,
                 "chord-claim",
                 payload,
@@ -161,8 +162,8 @@ class Chord:
 
     def _delete_claim(self, claim: JobRecord) -> None:
         with suppress(InvalidTransition, JobNotFound):  # another delivery of the task has deleted it
-            self._store.queue.cancel(_CLAIM_SCOPE, claim.job_id)
-            self._store.queue.purge(_CLAIM_SCOPE, [claim.job_id])
+            self._store.call(self._store.queue.cancel, _CLAIM_SCOPE, claim.job_id)
+            self._store.call(self._store.queue.purge, _CLAIM_SCOPE, [claim.job_id])
 
     def _get(self, suffix: bytes) -> bytes | None:
         return self._store.get(self._prefix + suffix)

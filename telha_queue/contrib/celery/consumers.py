@@ -251,6 +251,9 @@ class Recovery:
         """Run a pass over the queues with these kind prefixes, and return the seconds until the next one is due."""
         jobs = [job for job in self._leased(kind_filter) if prefix_of(job) in prefixes]
         now_us, pause_secs = self._queue.now_us(), self._lease_ttl_secs / 5
+        if self._queue.failure is not None:  # a full disk rejects heartbeats, so the next pass must follow an outage
+            self._last_pass_us = 0
+            return pause_secs
         pause_us = round(pause_secs * 1_000_000)
         if now_us - self._last_pass_us > 3 * pause_us:  # the queue may have been down, so let live workers renew first
             self._resumes_at_us = now_us + pause_us

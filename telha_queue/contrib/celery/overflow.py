@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterator
+import operator
+from collections.abc import Callable, Iterator
 from contextvars import ContextVar
 from itertools import islice
 from uuid import uuid4
@@ -42,7 +43,8 @@ class Overflow:
         self._jobs, self._payloads = queue.data(_JOBS), queue.data(_PAYLOADS)
         self._refills_after: bytes | None = None
 
-    def add(self, scope: Scope, job: JobSpec) -> None:
+    def add(self, scope: Scope, job: JobSpec, call: Callable[..., None] = operator.call) -> None:
+        """Store a job. The write is idempotent, and is made through `call`."""
         now_us = self._queue.now_us()
         if job.expires_secs is not None:
             job = job._replace(expires_secs=None, expires_at=now_us + round(job.expires_secs * 1_000_000))
@@ -51,9 +53,12 @@ class Overflow:
         defaults = JobSpec._field_defaults
         fields = {name: value for name, value in job._asdict().items() if value != defaults.get(name)}
         fields.pop("payload", None)
+        call(self._put, key, json.dumps({"scope": scope.name, **fields}).encode(), job.payload)
+
+    def _put(self, key: bytes, row: bytes, payload: bytes) -> None:
         with self._queue.transaction() as tx:
-            tx.put(_JOBS, key, json.dumps({"scope": scope.name, **fields}).encode())
-            tx.put(_PAYLOADS, key, job.payload)
+            tx.put(_JOBS, key, row)
+            tx.put(_PAYLOADS, key, payload)
 
     def drain(self) -> bool:
         """Enqueue a batch of the jobs that fit, and return whether any may be left. Workers may do so concurrently."""

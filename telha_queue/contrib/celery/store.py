@@ -6,6 +6,7 @@ import time
 from collections.abc import Iterable, Iterator, Mapping
 
 from telha_queue import Queue
+from telha_queue.contrib.celery.outages import Caller, attempt
 
 _TIME_BYTES = 8
 _NEVER = b"\xff" * _TIME_BYTES
@@ -20,24 +21,29 @@ class ExpiringStore:
     Reads ignore expired rows. Writers delete them, so a store that is written to does not grow without bound.
     """
 
-    def __init__(self, queue: Queue, family: str) -> None:
+    def __init__(self, queue: Queue, family: str, call: Caller = attempt) -> None:
+        """Each read and write is idempotent, and is made through `call`."""
         self.queue = queue
+        self.call = call
         self._rows, self._index = queue.data(family), queue.data(f"{family}.expiry")
         self._sweeps_at = 0.0
 
     def get(self, key: bytes) -> bytes | None:
-        row = self._rows.get(key)
+        row = self.call(self._rows.get, key)
         return row[_TIME_BYTES:] if row is not None and row[:_TIME_BYTES] > self._time_in(0) else None
 
     def items(self, prefix: bytes, page_rows: int = _PAGE_ROWS) -> Iterator[tuple[bytes, bytes]]:
         """Yield the keys that start with `prefix` and their values, in key order."""
         now, after = self._time_in(0), None
-        while page := self._rows.scan(prefix, after=after, limit=page_rows):
+        while page := self.call(self._rows.scan, prefix, after=after, limit=page_rows):
             yield from ((key, row[_TIME_BYTES:]) for key, row in page if row[:_TIME_BYTES] > now)
             after = page[-1][0]
 
     def put(self, values: Mapping[bytes, bytes], ttl_secs: float | None) -> None:
         """Write values atomically. They never expire if `ttl_secs` is None or 0."""
+        self.call(self._put, values, ttl_secs)
+
+    def _put(self, values: Mapping[bytes, bytes], ttl_secs: float | None) -> None:
         if time.monotonic() >= self._sweeps_at and not self.sweep():
             self._sweeps_at = time.monotonic() + _SWEEP_INTERVAL_SECS
         expiry = self._time_in(ttl_secs) if ttl_secs else _NEVER
@@ -48,13 +54,13 @@ class ExpiringStore:
                     tx.put(self._index.name, expiry + key, b"")
 
     def delete(self, key: bytes) -> None:
-        if (row := self._rows.get(key)) is not None:
-            self._delete_rows([(key, row)])
+        if (row := self.call(self._rows.get, key)) is not None:
+            self.call(self._delete_rows, [(key, row)])
 
     def clear(self, prefix: bytes) -> None:
         """Delete the keys that start with `prefix`. Not atomic."""
-        while page := self._rows.scan(prefix, limit=_PAGE_ROWS):
-            self._delete_rows(page)
+        while page := self.call(self._rows.scan, prefix, limit=_PAGE_ROWS):
+            self.call(self._delete_rows, page)
 
     def sweep(self) -> bool:
         """Delete a batch of expired rows, and return whether more may be left.

@@ -7,7 +7,7 @@ import threading
 import time
 import weakref
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import closing, suppress
 from operator import attrgetter
 from typing import Any
 
@@ -23,6 +23,7 @@ from telha_queue.contrib.celery.dispatch import Dispatcher
 from telha_queue.contrib.celery.leases import Leases, log
 from telha_queue.contrib.celery.messages import kind_prefix
 from telha_queue.contrib.celery.options import Options
+from telha_queue.contrib.celery.outages import persist
 from telha_queue.contrib.celery.overflow import Overflow, in_worker
 from telha_queue.contrib.celery.periodic import Periodic
 from telha_queue.contrib.celery.revocations import Revocations, retried_at_us
@@ -148,10 +149,8 @@ class Worker:
             _, may_repeat = self.running.get(tag, (0, True))
             self.leases.end(tag, outcomes.RELEASED if may_repeat else outcomes.SHUT_DOWN)
         try:
-            try:
-                self._channel.consumers.close()
-            finally:
-                self.leases.close()
+            with closing(self.leases), closing(self._channel.consumers):
+                persist(self.leases.flush)
         except JobError as error:
             log.warning("cannot record the state of tasks: %s", error)
 

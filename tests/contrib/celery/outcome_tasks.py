@@ -12,9 +12,11 @@ from celery.exceptions import Ignore, Reject, WorkerTerminate
 from celery.worker.control import control_command
 from celery.worker.request import Request
 
+from telha_queue.contrib.celery import outages
 from telha_queue.contrib.celery.revocations import Revocations
 from telha_queue.errors import StorageError
 from tests.contrib.celery.tasks import echo
+from tests.polling import wait_until
 
 INCLUDE = f"--include={__name__}"
 
@@ -41,6 +43,20 @@ def end(self, how):
     if how in errors:
         raise errors[how]
     return how
+
+
+@shared_task(name="wait_and_end", bind=True)
+def wait_and_end(self, address, how):
+    if not self.request.retries:
+        wait(address)
+    elif how == "retry":  # the previous attempt's RETRY state could overwrite this one's result
+        wait_until(lambda: self.backend.get_state(self.request.id) == "RETRY")
+    return end.run.__func__(self, how)
+
+
+@signals.worker_init.connect
+def _shorten_shutdown(sender, **_):
+    outages.SHUTDOWN_SECS = sender.app.conf.get("shutdown_secs", outages.SHUTDOWN_SECS)
 
 
 @shared_task(name="read")

@@ -2,7 +2,7 @@
 
 import pytest
 
-from telha_queue import JobState, QueueConfig
+from telha_queue import JobState, Queue, QueueConfig
 from telha_queue.contrib.celery.consumers import Recovery
 from telha_queue.testing import memory_queue
 from tests.contrib.celery.support import SCOPE
@@ -56,3 +56,13 @@ def test_other_jobs_are_left_to_the_reaper(jobs, clock):
     lease = abandon(jobs)
     run_for(Recovery(jobs, SCOPE, TTL_SECS), clock, 3 * TTL_SECS)
     assert jobs.find(lease.job_id).state == JobState.LEASED
+
+
+def test_holder_can_renew_after_a_full_disk(jobs, clock, monkeypatch):
+    jobs.enqueue(SCOPE, "q:task")
+    lease, recovery = abandon(jobs), Recovery(jobs, SCOPE, TTL_SECS)
+    with monkeypatch.context() as patch:
+        patch.setattr(Queue, "failure", "No space left on device")
+        run_for(recovery, clock, 2 * TTL_SECS)
+    run_for(recovery, clock, TTL_SECS / 10)
+    assert jobs.extend(lease).state == JobState.LEASED
