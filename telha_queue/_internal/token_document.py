@@ -16,7 +16,7 @@ class TokenDocument(NamedTuple):
 
     tokens: list[Any]
     suspended: list[Any] | None = None
-    """Tokens from a snapshot, which are not accepted. Empty if they are unknown, and None outside a restored queue."""
+    """Tokens from a backup, which are not accepted. Empty if they are unknown, and None outside a restored queue."""
 
     @classmethod
     def decode(cls, data: bytes) -> TokenDocument:
@@ -25,6 +25,10 @@ class TokenDocument(NamedTuple):
         if document["version"] != _VERSION:
             raise ValueError(f"unsupported version {document['version']!r}, expected {_VERSION}")
         return cls([*document["tokens"]], [*document["suspended"]] if "suspended" in document else None)
+
+    def all_suspended(self) -> TokenDocument:
+        """Return the document of a restored queue. Any of its tokens may have been revoked after the backup."""
+        return TokenDocument([], [*(self.suspended or ()), *self.tokens])
 
     def encode(self) -> bytes:
         """Serialize the document."""

@@ -16,16 +16,17 @@ from telha_queue.render.text import plural, printable
 
 @click.command()
 @storage_options
-def recover(path: str | None, as_json: bool) -> None:
+@click.option("--keep-tokens", is_flag=True, help="On PostgreSQL, leave the access tokens valid, as after a failover.")
+def recover(path: str | None, as_json: bool, keep_tokens: bool) -> None:
     """Recover what is readable from a corrupt queue and report what was lost.
 
     The loss becomes permanent, so copy the directory first.
 
     On PostgreSQL, run this after a restore or a failover that lost writes. Leased jobs return to pending, and the queue
-    rejects all earlier leases and change feed positions.
+    rejects all earlier leases and change feed positions. Access tokens are suspended until telha token reinstate.
     """
     if database_url() is not None:
-        _recover_database(as_json)
+        _recover_database(as_json, keep_tokens)
         return
     path = require_path(path)
     with explain_open_errors(path, is_recovering=True):
@@ -41,17 +42,19 @@ def recover(path: str | None, as_json: bool) -> None:
         click.echo(printable(sentence))
 
 
-def _recover_database(as_json: bool) -> None:
+def _recover_database(as_json: bool, keep_tokens: bool) -> None:
     with open_queue(None) as queue:
         from telha_queue.postgres import PostgresEngine, fence_lost_writes
-        from telha_queue.server.tokens import Tokens, names_of
+        from telha_queue.server.tokens import Tokens
 
         floor, ended = fence_lost_writes(cast(PostgresEngine, queue._engine), queue.now_us())
-        names = names_of(Tokens(queue).read_all())
+        tokens = Tokens(queue)
+        if not keep_tokens:
+            tokens.suspend_all()
+        notice = tokens.restore_notice()
     click.echo(UNDONE_WARNING, err=True)
-    # Locking every client out would prolong a failover, so the tokens stay valid.
-    advice = f"revoke again any of these that were revoked: {names}" if names else "there are none now"
-    click.echo(f"warning: changes to access tokens may have been lost too; {advice}", err=True)
+    if notice:
+        click.echo(f"warning: {notice}", err=True)
     if as_json:
         click.echo(json.dumps({"leases_ended": ended, "generation_floor": floor}))
     else:

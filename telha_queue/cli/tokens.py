@@ -96,9 +96,9 @@ def revoke(path: str | None, name: str) -> None:
 @click.argument("names", metavar="[NAME]...", nargs=-1)
 @click.option("--all", "is_all", is_flag=True, help="Reinstate every suspended token.")
 def reinstate(path: str | None, names: tuple[str, ...], is_all: bool) -> None:
-    """Accept tokens again that telha restore suspended.
+    """Accept tokens again that telha restore or telha recover suspended.
 
-    If a token was revoked after the snapshot was taken, revoke it again first.
+    If a token was revoked after the backup was taken, revoke it again first.
     """
     if bool(names) == is_all:
         raise CommandError("pass either --all or at least one NAME")

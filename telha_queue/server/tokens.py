@@ -2,7 +2,7 @@
 
 The document is reloaded whenever it changes, so creating or revoking a token takes effect on the next call.
 
-The tokens of a restored queue are suspended until the operator reinstates them, because a snapshot cannot know which
+The tokens of a restored queue are suspended until the operator reinstates them, because a backup cannot know which
 were revoked after it.
 """
 
@@ -109,7 +109,7 @@ class Tokens:
         return self._parse(self.storage.read()).tokens
 
     def read_suspended(self) -> list[Token]:
-        """Return the tokens that came from a snapshot and have been neither reinstated nor revoked."""
+        """Return the tokens that came from a backup and have been neither reinstated nor revoked."""
         return self._parse(self.storage.read()).suspended or []
 
     def restore_notice(self) -> str | None:
@@ -120,14 +120,14 @@ class Tokens:
             return f"all tokens are rejected: {error}"
         if suspended:
             return (
-                "these tokens are suspended, because they may have been revoked after the snapshot: "
+                "these tokens are suspended, because they may have been revoked after the backup: "
                 f"{names_of(suspended)}; accept them with telha token reinstate, or remove them with telha token revoke"
             )
         if suspended is None or tokens:
             return None
         remedy = "" if self.storage.is_networked else f", or delete {self.storage.location} to allow anonymous access"
         return (
-            "the snapshot has no tokens, but the original queue may have required them, so --anonymous has no effect; "
+            "the backup has no tokens, but the original queue may have required them, so --anonymous has no effect; "
             f"run telha token create{remedy}"
         )
 
@@ -179,6 +179,11 @@ class Tokens:
     def revoke(self, name: str) -> bool:
         """Revoke a token by name. Returns whether it existed."""
         return self._edit(lambda document: _without(document, {name}) if name in _names(document) else document)
+
+    def suspend_all(self) -> None:
+        """Reject every token until it is reinstated. A queue that has never had one is unchanged."""
+        if self.is_enabled:
+            self._edit(TokenDocument.all_suspended)
 
     def reinstate(self, names: Iterable[str]) -> None:
         """Accept suspended tokens again. Raises InvalidArgument, and changes nothing, if a name is unknown."""

@@ -9,7 +9,9 @@ import httpx2
 import pytest
 
 from telha_queue import JobState, Scope, connect
-from telha_queue.errors import ChangesLost, LeaseConflict
+from telha_queue.errors import ChangesLost, LeaseConflict, Unauthenticated
+from telha_queue.server.access import Permission
+from telha_queue.server.tokens import Tokens
 from tests.conftest import TIMEOUT_SECS
 
 ACME = Scope.named("acme")
@@ -110,10 +112,19 @@ def test_password_is_never_printed(telha, jobs, postgres, postgres_schema):
 
 
 @pytest.mark.quick
-def test_recover_lists_the_tokens_that_a_backup_may_have_brought_back(telha, run, jobs):
-    assert telha("recover").stderr.endswith("; there are none now\n")
-    run("token", "create", "alice", "--all-scopes")
-    assert telha("recover").stderr.endswith("that were revoked: alice\n")
+def test_recover_suspends_the_tokens_that_a_backup_may_have_brought_back(telha, run, jobs):
+    tokens = Tokens(jobs)
+    run("recover")
+    assert not tokens.is_enabled
+    alice, bob = (tokens.create(name, None, [Permission.READ]) for name in ("alice", "bob"))
+    run("recover", "--keep-tokens")
+    assert tokens.principal(bob).name == "bob"
+    for _ in range(2):
+        assert "alice, bob; accept them with telha token reinstate" in telha("recover").stderr
+    telha("token", "reinstate", "alice")
+    assert tokens.principal(alice).name == "alice"
+    with pytest.raises(Unauthenticated, match="suspended"):
+        tokens.principal(bob)
 
 
 def test_recover_rejects_earlier_leases_and_feed_positions(run, jobs):

@@ -98,10 +98,10 @@ def _save_tokens(source_fd: int, staged: str) -> None:
         if (document := read_token_file(source_fd)) is None:
             _write_file(staged, NO_TOKENS_NAME, b"")
             return
-        tokens, suspended = TokenDocument.decode(document)
+        tokens = TokenDocument.decode(document)
     except (PermissionError, FileNotFoundError, *DAMAGE_ERRORS):  # unreadable tokens must not prevent a backup
-        tokens, suspended = [], None
-    _write_file(staged, TOKENS_NAME, TokenDocument([], [*(suspended or ()), *tokens]).encode())
+        tokens = TokenDocument([])
+    _write_file(staged, TOKENS_NAME, tokens.all_suspended().encode())
 
 
 def _write_file(directory: str, name: str, data: bytes) -> None:
