@@ -4,12 +4,20 @@ from __future__ import annotations
 
 import ipaddress
 import os
+from collections.abc import Iterable
 from enum import Enum
 from typing import NamedTuple
 
 from telha_queue._internal.platform import require_address_family
 from telha_queue._internal.unix_socket import LENGTH_RULE, is_addressable
 from telha_queue.errors import ConfigError
+
+_PROXY_HEADERS = ("forwarded", "x-forwarded-", "x-real-ip", "via")
+
+
+def proxy_header(names: Iterable[str]) -> str | None:
+    """Describe a header that proxies add, if one is among these lowercase names. Its caller could be anywhere."""
+    return next((f"the header {name}" for name in names if name.startswith(_PROXY_HEADERS)), None)
 
 
 class Exposure(Enum):

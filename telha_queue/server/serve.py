@@ -236,8 +236,6 @@ def _create_sessions(queue: Queue, directory: str | None, settings: ServerSettin
         tokens, snapshots = Tokens(directory), Snapshots(directory, settings.snapshots_dir)
     if notice := tokens.restore_notice():
         _log.warning("%s", notice)
-    elif settings.anonymous and settings.hosts and not tokens.is_enabled and not settings.behind_proxy:
-        _log.warning("there are no tokens, so anyone who can reach %s has full access", settings.hosts[0])
     return SessionFactory(queue, tokens, snapshots, anonymous=settings.anonymous)
 
 

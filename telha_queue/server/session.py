@@ -750,14 +750,20 @@ class SessionFactory:
             return False
         return hmac.compare_digest(text.encode(errors="replace"), self.link_secret.encode())
 
-    def open(self, token: str | None, exposure: Exposure) -> Session:
+    def open(self, token: str | None, exposure: Exposure, proxy_sign: str | None = None) -> Session:
         """Open a session for a caller on an address with the given exposure. Raises Unauthenticated.
 
         Every TCP address requires a token. A caller on a Unix socket needs none, because only the owner can connect.
+        A proxy may connect for anyone, so `proxy_sign`, which says what has revealed one, always requires a token.
         """
         if token is not None:
             principal = OWNER if self.is_link_secret(token, exposure) else self.tokens.principal(token)
         elif exposure is Exposure.OWNER or self.admits_anonymous(exposure):
+            if proxy_sign is not None:
+                raise Unauthenticated(
+                    f"a token is required, because {proxy_sign} suggests a proxy: create one with telha token create, "
+                    "and for an HTTP proxy, start the server with --behind-proxy"
+                )
             principal = OWNER
         else:
             raise Unauthenticated(

@@ -17,8 +17,9 @@ from tests.pages.conftest import ACME
 
 
 def test_every_link_has_the_prefix(
-    client: DashboardClient, queue: Queue, make_dead_job: Callable[..., JobRecord]
+    client: DashboardClient, queue: Queue, directory: Path, make_dead_job: Callable[..., JobRecord]
 ) -> None:
+    client.headers["Authorization"] = f"Bearer {Tokens(directory).create('ops', None, [Permission.ADMIN])}"
     dead, _, pending = make_dead_job(), make_dead_job(), queue.enqueue(ACME, "mail", idempotency_key="no")
     queue.pause(ACME)
     pages = ["/", "/jobs?scope=acme", "/dead", "/dead/retry", "/pauses", "/limits", "/login", "/jobs/invalid"]
@@ -43,12 +44,13 @@ def test_every_link_has_the_prefix(
 
 
 def test_redirects_and_cookie_have_the_prefix(client: DashboardClient, server: str, directory: Path) -> None:
-    client.headers["X-Forwarded-Prefix"] = "/telha"
+    token = Tokens(directory).create("ann", None, [Permission.ADMIN])
+    client.headers.update({"X-Forwarded-Prefix": "/telha", "Authorization": f"Bearer {token}"})
     assert client.get("/static/live.js").status_code == 200
     assert client.get("/openapi.json").json()["servers"] == [{"url": "/telha"}]
     assert client.get("/dead/").headers["location"] == f"{server}/telha/dead"
     assert client.submit_form("/pauses", "/pauses", kind="mail").headers["location"] == "/telha/pauses"
-    token = Tokens(directory).create("ann", None, [Permission.READ])
+    del client.headers["Authorization"]
     assert client.get("/dead").headers["location"] == "/telha/login?next=%2Fdead%3F"
     client.headers["X-Forwarded-Proto"] = "https"
     login = client.submit_form("/login", "/login", token=token, next="/dead").headers

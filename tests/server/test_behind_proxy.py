@@ -8,8 +8,10 @@ import shutil
 import socket
 import ssl
 import subprocess
+from contextlib import contextmanager
 from textwrap import dedent
 
+import grpc
 import httpx2
 import pytest
 
@@ -127,15 +129,39 @@ def test_cookie_is_secure_except_on_a_forwarded_port(serve, make_token):
             assert ("Secure" in client.submit_form("/login", "/login", token=token).headers["set-cookie"]) is is_secure
 
 
-@pytest.fixture
-def browser(serve, make_token, ca, certificate, tmpfs_path):
-    """A client of nginx, which terminates TLS and has the `location` block of the guide."""
+@pytest.mark.quick
+@pytest.mark.parametrize("address", ["127.0.0.1:0", "unix:http.sock"])
+def test_forwarded_request_needs_a_token_without_the_flag(serve, http_client, make_token, dial, address):
+    server = serve(http=address, grpc=None, anonymous=True, hosts=(NAME,))
+    client = http_client(server=server)
+    for host in ("localhost", "LOCALHOST:1", "127.0.0.1:1", "[::1]:1"):
+        assert client.get("/v1/counts", headers={"Host": host}).status_code == 200
+    signs = [{name: "a"} for name in ("Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Real-IP", "Via")]
+    for headers in (*signs, {"Host": NAME}, {"Host": "192.0.2.1"}):
+        response = client.get("/v1/counts", headers=headers)
+        assert (response.status_code, "--behind-proxy" in response.text) == (401, True)
+        assert [client.get(path, headers=headers).status_code for path in ("/jobs", "/healthz")] == [303, 200]
+        assert client.post("/mcp", json={}, headers=headers).status_code == 401
+    connection = dial(server)
+    connection.sendall(b"GET /v1/counts HTTP/1.0\r\nHost: localhost\r\n\r\n")
+    assert connection.recv(12).endswith(b"401")
+    assert http_client(make_token("ann"), server=server).get("/v1/counts", headers=signs[0]).status_code == 200
+
+
+@pytest.mark.quick
+def test_forwarded_grpc_call_needs_a_token(serve):
+    with grpc.insecure_channel(serve(http=None).listeners[0].address) as channel:
+        call = channel.unary_unary("/telha.jobs.v1.Jobs/Counts")
+        call(b"", timeout=TIMEOUT_SECS)
+        with pytest.raises(grpc.RpcError, match="x-forwarded-for suggests a proxy"):
+            call(b"", timeout=TIMEOUT_SECS, metadata=[("x-forwarded-for", "192.0.2.1")])
+
+
+@contextmanager
+def through_nginx(location, ca, certificate, tmpfs_path):
+    """Yield a client of nginx, which terminates TLS."""
     if NGINX is None:
         pytest.skip("nginx is not installed")
-    make_token("first")
-    server = serve(http="0.0.0.0:0", grpc=None, behind_proxy=True, hosts=(NAME,))
-    [location] = re.findall(r"^    location .*?^    }", page("docs/guides/server.md"), re.MULTILINE | re.DOTALL)
-    location = dedent(location).replace("http://127.0.0.1:8640", pod_url(server))
     path, config = str(tmpfs_path / "nginx.sock"), tmpfs_path / "nginx.conf"
     config.write_text(NGINX_CONFIG.format(socket=path, certificate=certificate, location=location))
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
@@ -153,6 +179,26 @@ def browser(serve, make_token, ca, certificate, tmpfs_path):
                 yield client
         finally:
             nginx.kill()
+
+
+@pytest.fixture
+def browser(serve, make_token, ca, certificate, tmpfs_path):
+    """A client of nginx with the `location` block of the guide."""
+    make_token("first")
+    server = serve(http="0.0.0.0:0", grpc=None, behind_proxy=True, hosts=(NAME,))
+    [location] = re.findall(r"^    location .*?^    }", page("docs/guides/server.md"), re.MULTILINE | re.DOTALL)
+    location = dedent(location).replace("http://127.0.0.1:8640", pod_url(server))
+    with through_nginx(location, ca, certificate, tmpfs_path) as client:
+        yield client
+
+
+@pytest.mark.parametrize("setting", ["proxy_http_version 1.0;", "proxy_http_version 1.1; proxy_set_header Host $host;"])
+def test_nginx_does_not_open_a_socket_to_its_clients(serve, ca, certificate, tmpfs_path, setting):
+    address = serve(http=f"unix:{tmpfs_path}/http.sock", grpc=None).listeners[0].address
+    location = f"location / {{ proxy_pass http://{address}:/; {setting} }}"
+    with through_nginx(location, ca, certificate, tmpfs_path) as client:
+        response = client.get("/v1/counts")
+    assert (response.status_code, "--behind-proxy" in response.text) == (401, True)
 
 
 @pytest.mark.linux(tool="127.0.0.2")

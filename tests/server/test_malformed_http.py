@@ -157,8 +157,8 @@ def test_default_port_of_the_origin_may_be_explicit(http_client: HttpClientFacto
         assert response.status_code == status, (host, origin)
 
 
-def test_same_origin_and_configured_host_accepted(http_client: HttpClientFactory, serve: Serve) -> None:
-    client = http_client(server=serve(hosts=("queue.example",)))
+def test_same_origin_and_configured_host_accepted(http_client: HttpClientFactory, serve: Serve, make_token) -> None:
+    client = http_client(make_token("ann", permissions=["admin"]), server=serve(hosts=("queue.example",)))
     base_url = str(client.base_url).rstrip("/")
     assert client.post(ITEMS, json={"kind": "x"}, headers={"Origin": base_url}).status_code == 201
     proxy_headers = {"Host": "queue.example", "Origin": "https://queue.example"}

@@ -47,6 +47,8 @@ def test_server_rejects_oversized_request(jobs: Queue, serve: Serve, address: st
 
 def test_http_client_that_sends_before_reading_gets_413(serve: Serve, dial: Dial) -> None:
     sock = dial(serve(http="unix:http.sock"))
-    head = f"POST /v1/work-items HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: {len(LARGE)}\r\n\r\n"
+    head = (
+        f"POST /v1/work-items HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: {len(LARGE)}\r\n\r\n"
+    )
     sock.sendall(head.encode() + LARGE)
     assert read_to_eof(sock).startswith(b"HTTP/1.1 413")

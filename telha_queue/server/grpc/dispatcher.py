@@ -15,7 +15,7 @@ from telha_queue._internal.skip_locked import skipping_locked
 from telha_queue._internal.version import __version__
 from telha_queue.errors import InvalidArgument, JobError, StorageError
 from telha_queue.server.access import OWNER
-from telha_queue.server.address import Exposure
+from telha_queue.server.address import Exposure, proxy_header
 from telha_queue.server.grpc.bounds import check_bounds
 from telha_queue.server.grpc.caller import Caller
 from telha_queue.server.grpc.handlers import HANDLERS
@@ -51,7 +51,7 @@ class Dispatcher:
 
     def authenticate(self, metadata: Mapping[str, str]) -> Session:
         """Open a session for the caller identified by the headers. Raises Unauthenticated."""
-        return self._sessions.open(headers.token_of(metadata), self._exposure)
+        return self._sessions.open(headers.token_of(metadata), self._exposure, proxy_header(metadata))
 
     def execute(
         self, call: Call, session: Session, metadata: Mapping[str, str], data: bytes, *hooks: Callable[[], Any]

@@ -11,6 +11,7 @@ from starlette.requests import Request
 
 from telha_queue.errors import InvalidArgument, TooBusy, short_repr
 from telha_queue.server.address import Exposure
+from telha_queue.server.http.proxy import proxy_sign
 from telha_queue.server.http.threads import RequestThreads
 from telha_queue.server.session import Session, SessionFactory
 from telha_queue.wire.headers import token_of
@@ -47,7 +48,7 @@ class Authenticator:
         # An anonymous server ignores the cookie, which can only be left over from an earlier server at this port.
         if token is None and request.cookies and not self.sessions.admits_anonymous(self.exposure):
             token = request.cookies.get(cookie_name(request))
-        return self.sessions.open(token, self.exposure)
+        return self.sessions.open(token, self.exposure, proxy_sign(request) if token is None else None)
 
     async def session_async(self, request: Request) -> Session:
         """Like `session`, but does not block the event loop while a database is unreachable."""

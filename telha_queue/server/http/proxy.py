@@ -1,6 +1,6 @@
-"""Reverse proxy support: `X-Forwarded-Prefix` and `X-Forwarded-Proto`.
+"""Reverse proxy support: recognizing a proxy, and applying `X-Forwarded-Prefix` and `X-Forwarded-Proto`.
 
-Any client may send these headers. They affect only the links and cookies in its own response, which is never cached.
+Any client may send these headers. They grant nothing, and change only its own response, which is never cached.
 """
 
 from __future__ import annotations
@@ -10,6 +10,23 @@ from urllib.parse import quote
 
 from starlette.requests import Request
 from starlette.types import Scope
+
+from telha_queue.server.address import Address, Exposure, proxy_header
+
+
+def proxy_sign(request: Request) -> str | None:
+    """Describe what suggests that a request has come through a proxy, or return None."""
+    if request.scope.get("http_version") == "1.0":  # the only trace that nginx's plain `proxy_pass` leaves
+        return "HTTP/1.0"
+    if Address(None, host_name(request)).exposure is not Exposure.MACHINE:
+        return "a Host other than localhost"
+    return proxy_header(request.headers)
+
+
+def host_name(request: Request) -> str:
+    """Return the Host header without its port."""
+    host = request.headers.get("host", "")
+    return host[1:].partition("]")[0] if host.startswith("[") else host.partition(":")[0].lower()
 
 
 def public_scope(request: Request, is_https: bool) -> Scope:

@@ -21,7 +21,7 @@ from telha_queue.errors import InvalidArgument, JobError, PayloadTooLarge, Permi
 from telha_queue.server.address import Address, Exposure
 from telha_queue.server.http.auth import Authenticator
 from telha_queue.server.http.errors import error_response, job_error_response
-from telha_queue.server.http.proxy import public_scope
+from telha_queue.server.http.proxy import host_name, public_scope
 from telha_queue.server.settings import ServerSettings
 
 PROBES = ("/healthz", "/readyz")
@@ -95,7 +95,7 @@ class RequestGuard:
 
     def _check_host_and_origin(self, request: Request) -> None:
         host = request.headers.get("host", "")
-        name = _host_name(request)
+        name = host_name(request)
         if name not in self._allowed_hosts and not _is_ip_address(name):
             raise PermissionDenied("the Host header does not name this server; allow a name with --host NAME")
         origin = request.headers.get("origin")
@@ -107,7 +107,7 @@ class RequestGuard:
 
     def _requires_https(self, request: Request) -> bool:
         """Behind a proxy, only a forwarded local port may be used without TLS."""
-        return self._is_proxied and _host_name(request) not in _LOCAL_NAMES
+        return self._is_proxied and host_name(request) not in _LOCAL_NAMES
 
     async def _read_body(self, request: Request, upload: _Upload) -> bytes:
         """Read the whole body or raise a JobError. PayloadTooLarge is raised before reading, if possible."""
@@ -202,11 +202,6 @@ def _is_same_origin(origin: str, host: str) -> bool:
     scheme, _, authority = origin.partition("://")
     default_port = _DEFAULT_PORTS.get(scheme, "")
     return authority.removesuffix(default_port) == host.removesuffix(default_port)
-
-
-def _host_name(request: Request) -> str:
-    host = request.headers.get("host", "")
-    return host[1:].partition("]")[0] if host.startswith("[") else host.partition(":")[0].lower()
 
 
 @lru_cache(maxsize=16)
