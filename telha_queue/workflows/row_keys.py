@@ -8,7 +8,6 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Iterator, Mapping
 from functools import lru_cache, partial
-from operator import attrgetter
 from types import FunctionType, MethodType
 from typing import Any
 
@@ -16,6 +15,7 @@ from telha_queue.workflows.inputs import SCALARS, arguments_of, canonical, captu
 
 RowKeys = dict[str, str]
 """A digest for each input that is a saved row, or a collection of them, by its position or name."""
+_COLLECTIONS = list, tuple, set, frozenset
 
 
 def row_keys_of(function: object, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> RowKeys | None:
@@ -41,14 +41,14 @@ def _inputs(function: Any, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> 
     if type(function) is MethodType:
         yield "self", function.__self__
     elif type(function) is FunctionType and not (args or kwargs):
-        yield from enumerate(function.__defaults__ or ())
-        yield from captured_variables(function)
+        variables = *enumerate(function.__defaults__ or ()), *captured_variables(function)
+        yield from (each for each in variables if type(each[1]) not in _COLLECTIONS)  # steps may fill those
 
 
 def _keys_of(value: Any) -> list[str]:
     """Return no keys unless every row has one. They are sorted, because a query need not have an order."""
     keys = []
-    for row in value if type(value) in (list, tuple, set, frozenset) else (value,):
+    for row in value if type(value) in _COLLECTIONS else (value,):
         cls: type = type(row)
         if (read_key := _key_reader(cls)) is None or (key := read_key(row)) is None:
             return []
@@ -60,9 +60,9 @@ def _keys_of(value: Any) -> list[str]:
 def _key_reader(cls: type) -> Callable[[Any], object] | None:
     """Return a function that gives an object's primary key without a query, if the class is a model."""
     if issubclass(cls, getattr(sys.modules.get("django.db.models"), "Model", ())):
-        return attrgetter("pk")
+        return lambda row: None if row._state.adding else row.pk  # a new object may have a random default
     if (mapper_class := getattr(sys.modules.get("sqlalchemy.orm"), "Mapper", None)) is not None:
         inspect = sys.modules["sqlalchemy"].inspect
         if isinstance(inspect(cls, raiseerr=False), mapper_class):
-            return lambda row: inspect(row).identity
+            return lambda row: getattr(inspect(row, raiseerr=False), "identity", None)  # a class can be unmapped again
     return None

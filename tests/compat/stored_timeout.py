@@ -1,7 +1,8 @@
 """Record a marker that withdraws a timeout: `python -m tests.compat.stored_timeout`.
 
-Release 0.8.0 wrote `stored/format_1_timeout`. Never regenerate it, or change these steps or the names of their
-coroutines. Its workflow has died of a timeout that another task's step has stored.
+Release 0.8.0 wrote `stored/format_1_timeout`, and with the row of the failure, `stored/format_1_failed_timeout`. Never
+regenerate them, or change these steps or the names of their coroutines. The workflow has died of a timeout that another
+task's step has stored.
 """
 
 import asyncio
@@ -41,4 +42,4 @@ def record(queue):
 
 
 if __name__ == "__main__":
-    write_recording(STORED / "format_1_timeout", record)
+    write_recording(STORED / "format_1_failed_timeout", record)

@@ -181,11 +181,11 @@ def test_stored_events_of_a_deleted_step_are_replayed(app):
     assert handle.result(0) == 7
 
 
-@pytest.mark.parametrize("app", ["format_1_timeout"], indirect=True)
+@pytest.mark.parametrize("app", ["format_1_timeout", "format_1_failed_timeout"], indirect=True)
 def test_stored_timeout_that_was_withdrawn_does_not_recur(app):
     fetch = stored_timeout.declare(app, 3600)  # only the stored event could end it
     handle = fetch.handle(app.queue.list(ACME, kinds="fetch")[0].job_id)
-    assert [step.name for step in handle.steps()] == ["prepare", "asyncio timeouts to retry"]
+    assert [step.name for step in handle.steps()[:2]] == ["prepare", "asyncio timeouts to retry"]
     app.queue.retry(ACME, handle.job_id)
     run_due(app.queue, app.tasks)
     assert handle.result(0) == "ready"

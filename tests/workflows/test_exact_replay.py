@@ -3,6 +3,7 @@
 import asyncio
 import gc
 import json
+import threading
 from contextlib import suppress
 from contextvars import Context
 from dataclasses import dataclass
@@ -461,6 +462,30 @@ def test_replay_of_a_retry_lets_no_step_overtake_a_thread(queue, clock):
 
     record = finish(Run(queue, flow_function), clock)
     assert (record.state, runs[1:]) == (JobState.COMPLETED, [["thread", "notify"]] * 2), record.last_error
+
+
+def test_retry_stops_waiting_for_a_stored_thread_that_needs_the_retried_step(queue, clock, monkeypatch):
+    monkeypatch.setattr(stored, "THREAD_STALL_SECS", 0.05)
+    calls = Calls(parse=[Flaky()])
+
+    async def flow_function(flow):
+        has_parsed = threading.Event()
+
+        async def produce():
+            try:
+                return await flow.step("parse", calls, "parse")
+            finally:
+                has_parsed.set()
+
+        async def consume():
+            was_set = await asyncio.to_thread(has_parsed.wait, 20)
+            await flow.step("report", calls, "report")
+            return was_set
+
+        return raise_first(await asyncio.gather(produce(), consume(), return_exceptions=True))
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), calls) == (["parse", True], ["parse", "report", "parse"])
 
 
 @pytest.mark.parametrize("failure", ["error", "timeout"])

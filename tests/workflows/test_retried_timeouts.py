@@ -7,8 +7,9 @@ import anyio
 import pytest
 
 from telha_queue import App, JobState
+from telha_queue.worker import JSON, Permanent, task
 from telha_queue.workflows.overlap import stored
-from tests.workflows.harness import Calls, Run, finish
+from tests.workflows.harness import Calls, Run, child, finish, pass_turns
 
 pytestmark = pytest.mark.quick
 
@@ -37,10 +38,17 @@ async def with_own_error(awaitable, secs):
         raise LookupError from error
 
 
+async def with_clean_up(awaitable, secs):
+    try:
+        return await with_timeout(awaitable, secs)
+    finally:
+        await asyncio.shield(pass_turns(1))
+
+
 async def in_group(coroutines):
     async with asyncio.TaskGroup() as group:
         tasks = [*map(group.create_task, coroutines)]
-    return [task.result() for task in tasks]
+    return [each.result() for each in tasks]
 
 
 async def collected(coroutines):
@@ -52,7 +60,7 @@ async def collected(coroutines):
 
 async def read_in_turn(coroutines):
     await asyncio.wait(tasks := [*map(asyncio.create_task, coroutines)])
-    return [task.result() for task in tasks]
+    return [each.result() for each in tasks]
 
 
 class Contended:
@@ -89,7 +97,7 @@ class Contended:
 
 
 @pytest.mark.parametrize("together", [collected, in_group, read_in_turn])
-@pytest.mark.parametrize("limited", [with_timeout, asyncio.wait_for, with_anyio, with_own_error])
+@pytest.mark.parametrize("limited", [with_timeout, asyncio.wait_for, with_anyio, with_own_error, with_clean_up])
 def test_retry_gives_a_task_that_waited_for_a_semaphore_its_full_time(queue, clock, limited, together):
     program = Contended(limited, together)
     finish(run := Run(queue, program.run, max_attempts=2), clock)
@@ -108,7 +116,7 @@ def test_app_retries_such_a_timeout(replay):
 def test_retry_of_a_dead_workflow_repeats_such_a_timeout(queue):
     run = Run(queue, Contended().run, max_attempts=1)
     assert run.run().state is JobState.DEAD
-    assert [step.name for step in run.steps] == ["fetch", "fetch", MARKER]
+    assert [step.name for step in run.steps] == ["fetch", "fetch", MARKER, "asyncio timeout"]
     run.retry()
     run.run()
     assert [step.name for step in run.steps] == ["fetch", "fetch", MARKER, "fetch", "fetch", "pause"]
@@ -144,7 +152,7 @@ def test_timeout_may_expire_in_several_attempts(queue, clock, slow_runs):
     assert [step.name for step in run.steps] == ["prepare", MARKER] * slow_runs + ["prepare"]
 
 
-@pytest.mark.parametrize("handler", ["own task", "new task", "cancelled task", "reader"])
+@pytest.mark.parametrize("handler", ["own task", "new task", "cancelled task", "cancelled sibling", "reader"])
 def test_handled_timeout_recurs(queue, clock, handler):
     """Otherwise the retry would go on as if its undo step had not run."""
     calls, runs = Calls(), []
@@ -158,13 +166,13 @@ def test_handled_timeout_recurs(queue, clock, handler):
                     await asyncio.Event().wait()
                 await flow.sleep("ready", 1)
             except asyncio.CancelledError:
-                if handler == "cancelled task":
+                if handler.startswith("cancelled"):
                     await flow.step("undo", calls, "undo")
                 raise
 
         async def timed():
             try:
-                await with_timeout(asyncio.create_task(wait()), 0.05 if len(runs) == 1 else 3600)
+                await with_timeout(sibling or asyncio.create_task(wait()), 0.05 if len(runs) == 1 else 3600)
             except TimeoutError:
                 if handler == "own task":
                     await flow.step("undo", calls, "undo")
@@ -175,6 +183,7 @@ def test_handled_timeout_recurs(queue, clock, handler):
         async def undo():
             await flow.step("undo", calls, "undo")
 
+        sibling = asyncio.create_task(wait()) if handler == "cancelled sibling" else None
         try:
             await asyncio.create_task(timed())
         finally:
@@ -186,8 +195,15 @@ def test_handled_timeout_recurs(queue, clock, handler):
     assert record.last_error.startswith("TimeoutError")
 
 
-def test_caught_timeout_is_replayed_although_a_step_fails_with_a_timeout_error(queue, clock):
-    calls, runs = Calls(check=[TimeoutError()]), []
+def caused_by_timeout():
+    error = LookupError()
+    error.__cause__ = TimeoutError()
+    return error
+
+
+@pytest.mark.parametrize("error", [TimeoutError, caused_by_timeout])
+def test_caught_timeout_is_replayed_although_a_step_fails_with_a_timeout_error(queue, clock, error):
+    calls, runs = Calls(check=[error()]), []
 
     async def flow_function(flow):
         runs.append(None)
@@ -205,6 +221,7 @@ def test_caught_timeout_is_replayed_although_a_step_fails_with_a_timeout_error(q
 
     run = Run(queue, flow_function, max_attempts=1)
     assert finish(run, clock).state is JobState.DEAD
+    assert MARKER not in [step.name for step in run.steps]
     run.retry()
     assert (run.result(), calls) == (None, ["batch", "check", "check"])
 
@@ -218,3 +235,100 @@ def test_timeout_that_no_step_has_stored_needs_no_marker(queue, clock, is_in_ste
 
     assert finish(run := Run(queue, flow_function, max_attempts=2), clock).state is JobState.DEAD
     assert MARKER not in [step.name for step in run.steps]
+
+
+def test_replay_that_fails_in_the_handler_of_a_timeout_keeps_the_later_steps(queue, clock):
+    calls, runs = Calls(), []
+
+    async def flow_function(flow):
+        runs.append(None)
+        try:
+            await asyncio.wait_for(asyncio.create_task(asyncio.Event().wait()), 0.05)
+        except TimeoutError:
+            if len(runs) == 2:
+                raise
+            await flow.step("refund", calls, "refund")
+        await flow.sleep("pause", 1)
+
+    assert finish(run := Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert (calls, [step.name for step in run.steps]) == (["refund"], ["refund", "pause"])
+
+
+@pytest.mark.parametrize("poller", ["same task", "abandoned", "awaited"])
+def test_steps_within_a_timeout_do_not_give_it_unlimited_attempts(queue, clock, poller):
+    runs = []
+
+    async def flow_function(flow):
+        runs.append(None)
+        has_timed_out = asyncio.Event()
+
+        async def poll():
+            for number in range(len(runs)):
+                await flow.step("check", int, number)
+            await has_timed_out.wait()
+            await flow.step("close", int)
+
+        polling = None if poller == "same task" else asyncio.create_task(poll())
+        try:
+            await with_timeout(asyncio.Event().wait() if polling else poll(), 0.1)
+        finally:
+            if poller == "awaited":
+                has_timed_out.set()
+                await polling
+
+    record = finish(Run(queue, flow_function, max_attempts=3), clock)
+    assert (record.state, len(runs)) == (JobState.DEAD, 3)
+
+
+def test_each_timeout_of_a_loop_has_attempts_of_its_own(queue, clock):
+    timed_out = set()
+
+    async def fetch(item):
+        if item not in timed_out:
+            timed_out.add(item)
+            await asyncio.Event().wait()
+        return item
+
+    async def flow_function(flow):
+        return [
+            await with_timeout(flow.step("fetch", fetch, item), 3600 if item in timed_out else 0.1) for item in "abcd"
+        ]
+
+    finish(run := Run(queue, flow_function, max_attempts=2), clock)
+    assert run.result() == [*"abcd"]
+
+
+def test_withdrawn_gather_keeps_its_children_beside_a_timeout(queue, clock):
+    calls, runs = Calls(b=[Permanent()], last=[Permanent()]), []
+    work = task("work", codec=JSON, keeps_result=True)(lambda job, name: calls(name))
+
+    async def flow_function(flow):
+        is_slow, has_timed_out, has_gathered = not runs, asyncio.Event(), asyncio.Event()
+
+        async def timed():
+            try:
+                if is_slow:
+                    await with_timeout(asyncio.Event().wait(), 0.05)
+            finally:
+                has_timed_out.set()
+
+        async def gather():
+            try:
+                await has_timed_out.wait()
+                await flow.step("first", int)
+                await flow.gather("children", [child(work, "a"), child(work, "b")])
+            finally:
+                has_gathered.set()
+
+        async def last():
+            await has_gathered.wait()
+            await flow.step("last", calls, "last")
+
+        await collected([timed(), gather(), last()])
+
+    run = Run(queue, flow_function, work, max_attempts=1)
+    assert finish(run, clock).state is JobState.DEAD
+    runs.append(None)
+    run.retry()
+    assert finish(run, clock).state is JobState.COMPLETED
+    assert sorted(calls) == ["a", "b", "b", "last", "last"]

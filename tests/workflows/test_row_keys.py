@@ -95,6 +95,19 @@ def test_rows_that_may_be_the_same_keep_their_value(queue, clock, first, later):
     assert run.result() == "sent"
 
 
+def test_captured_list_of_rows_may_differ(queue, clock):
+    orders = []
+
+    def flow_function(flow):
+        orders.append(saved(len(orders) + 1))
+        count = flow.step("count", lambda: len(orders))
+        flow.sleep("pause", 1)
+        return count
+
+    finish(run := Run(queue, flow_function, max_attempts=1), clock)
+    assert run.result() == 1
+
+
 def test_declared_change_keeps_the_value(queue, clock):
     ids = iter([1, 2])
 

@@ -5,13 +5,12 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from telha_queue.facade.batching import batches
 from telha_queue.workflows.inputs import Call
 from telha_queue.workflows.overlap.calls import MAIN_ID, FlowCall
 from telha_queue.workflows.overlap.equal_calls import TELL_APART
-from telha_queue.workflows.overlap.stretch import BEFORE_GAP, WITHDRAWN, Interrupted, StretchReplay, withdraws_timers
+from telha_queue.workflows.overlap.stretch import StretchReplay
 from telha_queue.workflows.replay import StepMismatch
-from telha_queue.workflows.steps import FEW_EVENTS, Step, has_input, read_steps
+from telha_queue.workflows.steps import FEW_EVENTS, Step, has_input
 
 _EVENT_BYTES = 64
 """Of `max_payload_bytes`, for each event in a row. One takes at most 11, which leaves room for an error."""
@@ -24,6 +23,8 @@ class RecordingReplay(StretchReplay):
     """The call for which `begin` runs."""
     assigned: Step | None = None
     """The stored step of that call, in a stretch."""
+    _is_reset_due = False
+    """Whether the steps that the run has stored would have reset the attempts, but for a timeout that has now ended."""
 
     def _find(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
         caller, step, self.assigned = self.caller, self.assigned, None
@@ -48,8 +49,8 @@ class RecordingReplay(StretchReplay):
         self._last_number = max(self._last_number, self._highest)
         if step_type != "step" and self.open_step is not None:
             raise self._open_step_mismatch(f"reached {step_type} {call.name!r}")
-        if not self.is_in_stretch and not self._resets_attempts:  # such a step has attempts of its own
-            self._resets_attempts = True
+        if not self._resets_attempts and (self._is_reset_due or not self.is_in_stretch):  # it has attempts of its own
+            self._resets_attempts, self._is_reset_due = True, False
             self.job._write_rows([], resets_attempts=True)
         if step_type == "step" and self.is_in_stretch:  # it gets its number and its events when it ends
             return self._create(step_type, call.name, digest, arguments)
@@ -59,9 +60,13 @@ class RecordingReplay(StretchReplay):
 
     def record_event(self, key: int) -> bool:
         """Store an event with the next step, unless stored steps come after it. Returns whether it will be stored."""
-        if is_new := not (self._ahead or (self.journal.is_strict and self.expected is not None)):
+        if is_new := not self._is_before_stored_steps:
             self.new_events.append(key)
         return is_new
+
+    @property
+    def _is_before_stored_steps(self) -> bool:
+        return bool(self._ahead) or (self.journal.is_strict and self.expected is not None)
 
     def _in_order(self, step: Step, call: FlowCall, events: tuple[int, ...], **fields: Any) -> Step:
         if self.is_in_stretch and step.type != "restart":
@@ -109,63 +114,3 @@ class RecordingReplay(StretchReplay):
     def open_rows(self, step: Step) -> list[tuple[bytes, bytes]]:
         """See `Replay.open_rows`. There is one open step, and a waiting step needs it more than a failed one."""
         return super().open_rows(step) if self.open_step is None else []
-
-    def _withdraw_errors(self, error: Exception) -> None:
-        """Withdraw the stored errors that the workflow has not handled, so that a retry repeats their causes."""
-        if any(step.overlaps and not self.raised.has(each) for step, each in self._failures.held):
-            self.store_errors()  # the step that has handled one had no time to begin
-        steps, timers = [], set()
-        for each, timer in self.raised.to_repeat(error):
-            if timer is not None:
-                timers.add(timer)
-            elif (step := self._failures.stored_step(each)) is not None:
-                steps.append(step._replace(events=_events_before(step, each)))
-                self._failures.withdraw(each)
-        if not (steps or timers):
-            return
-        # The error of another method keeps its number, under which the rows of its children are stored.
-        failed = steps + [step for step, _ in self._failures.held if step.type == "step"]
-        unstored = {step.number for step in failed}
-        self._last_number = max(self._last_number, self._highest)
-        while self._last_number in unstored:
-            self._last_number -= 1
-        self._delete_steps(steps)
-        if stored_timers := self._stored_among(timers):
-            self._store_markers(WITHDRAWN, stored_timers)
-        if steps or stored_timers:
-            self._has_stored = False  # a test must not replay this run, which would repeat them
-            if failed:
-                self._show_as_failed(failed[0])
-
-    def _delete_steps(self, steps: list[Step]) -> None:
-        """Keep their events if stored steps follow, because the order of those may depend on them."""
-        rows = []
-        for step in steps:
-            is_needed = step.events and step.number < self._last_number
-            row = self._marker(step.number, BEFORE_GAP, step.events)[1] if is_needed else None
-            rows.append((self.rows.step(step.number), row))
-        for batch in batches(rows, lambda pair: len(pair[1] or b"")):
-            self.job._write_rows(batch)
-
-    def _stored_among(self, timers: set[int]) -> tuple[int, ...]:
-        """Return those that a replay would fire. Most timeouts end the run before any step can store them."""
-        stored: set[int] = set()
-        for step in read_steps(self.queue, self.job.scope, self.job.job_id) if timers else ():
-            if withdraws_timers(step):
-                stored.difference_update(step.events)
-            elif step.ended_at is not None:
-                stored.update(timers.intersection(step.events))
-        return tuple(sorted(stored))
-
-    def _show_as_failed(self, step: Step) -> None:
-        """Show operators a failed step after those that remain stored."""
-        step = step._replace(number=self._last_number + 1, ended_at=None, exception=None, events=(), is_marker=False)
-        with self.writing() as tx:
-            self.put_open(tx, step)
-
-
-def _events_before(step: Step, error: Exception) -> tuple[int, ...]:
-    """Omit the event that has interrupted a step, and its consequences, so that a retry gets its full time."""
-    if not isinstance(error, Interrupted):
-        return step.events
-    return step.events[: step.events.index(error.event)] if error.event in step.events else ()

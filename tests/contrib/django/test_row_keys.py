@@ -7,14 +7,21 @@ from telha_queue import App
 from telha_queue.errors import JobFailed
 
 
+def loaded(pk, item):
+    return Order.from_db("default", ["id", "item"], [pk, item])
+
+
 def describe(order) -> str:
     return order.item
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize(("later_pk", "is_same"), [(1, True), (None, True), (2, False)])
-def test_step_is_not_replayed_for_another_instance(later_pk, is_same):
-    app, orders = App("unused"), iter([Order(pk=1, item="first"), Order(pk=later_pk, item="later")])
+@pytest.mark.parametrize(
+    ("later", "is_same"),
+    [(loaded(1, "later"), True), (Order(pk=2, item="not saved"), True), (loaded(2, "later"), False)],
+)
+def test_step_is_not_replayed_for_another_instance(later, is_same):
+    app, orders = App("unused"), iter([loaded(1, "first"), later])
 
     @app.workflow(max_attempts=1)
     def ship(flow) -> str:

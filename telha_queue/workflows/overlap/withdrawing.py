@@ -1,0 +1,78 @@
+"""When a run fails, takes its unhandled errors out of the stored order, so that a retry repeats their causes."""
+
+from __future__ import annotations
+
+from telha_queue.facade.batching import batches
+from telha_queue.workflows.overlap.recording import RecordingReplay
+from telha_queue.workflows.overlap.stretch import BEFORE_GAP, WITHDRAWN, Interrupted, withdraws_timers
+from telha_queue.workflows.steps import Step, read_steps
+
+
+class WithdrawingReplay(RecordingReplay):
+    """Any of its methods may block."""
+
+    def _withdraw_errors(self, error: Exception) -> None:
+        """Delete the steps and withdraw the timers of the errors that a retry must not replay."""
+        if any(step.overlaps and not self.raised.has(each) for step, each in self._failures.held):
+            self.store_errors()  # the step that has handled one had no time to begin
+        steps, timers = [], []
+        for each, timer in self.raised.to_repeat(error):
+            if timer is not None:
+                if not self._is_before_stored_steps:  # one of those may have handled it
+                    timers.append(timer)
+            elif (step := self._failures.stored_step(each)) is not None:
+                steps.append(step._replace(events=_events_before(step, each)))
+                self._failures.withdraw(each)
+        if not (steps or (timers and self.is_in_stretch)):
+            return
+        self._has_stored = False  # a test must not replay this run, which would repeat them
+        # The error of another method keeps its number, under which the rows of its children are stored.
+        failed = steps + [step for step, _ in self._failures.held if step.type == "step"]
+        self._rewind_over({step.number for step in failed})
+        self._delete_steps(steps)
+        if failed or not self._failures.held:
+            self._show_failure(failed[0] if failed else None, timers[0] if timers else 0)
+        self._store_markers(WITHDRAWN, self._stored_among(timers))
+
+    def _rewind_over(self, numbers: set[int]) -> None:
+        """Set `_last_number` to that of the last step that is not among these."""
+        self._last_number = max(self._last_number, self._highest)
+        while self._last_number in numbers:
+            self._last_number -= 1
+
+    def _delete_steps(self, steps: list[Step]) -> None:
+        """Keep their events if stored steps follow, because the order of those may depend on them."""
+        rows = []
+        for step in steps:
+            is_needed = step.events and step.number < self._last_number
+            row = self._marker(step.number, BEFORE_GAP, step.events)[1] if is_needed else None
+            rows.append((self.rows.step(step.number), row))
+        for batch in batches(rows, lambda pair: len(pair[1] or b"")):
+            self.job._write_rows(batch)
+
+    def _stored_among(self, timers: list[int]) -> tuple[int, ...]:
+        """Return those that a replay would fire. Most timeouts end the run before any step can store them."""
+        stored: set[int] = set()
+        for step in read_steps(self.queue, self.job.scope, self.job.job_id) if timers else ():
+            if withdraws_timers(step):
+                stored.difference_update(step.events)
+            elif step.ended_at is not None:
+                stored.update(step.events)
+        return tuple(sorted(stored.intersection(timers)))
+
+    def _show_failure(self, step: Step | None, timer: int) -> None:
+        """Tell operators and the next run which step or timeout has failed, after the steps that remain stored."""
+        number = self._last_number = self._last_number + 1
+        if step is None:
+            step = Step(number, "step", "asyncio timeout", self.queue.now_us(), error="TimeoutError", is_marker=True)
+        else:
+            step = step._replace(number=number, ended_at=None, exception=None, events=(), is_marker=False)
+        with self.writing() as tx:
+            self.put_open(tx, step._replace(timeout=timer))
+
+
+def _events_before(step: Step, error: Exception) -> tuple[int, ...]:
+    """Omit the event that has interrupted a step, and its consequences, so that a retry gets its full time."""
+    if not isinstance(error, Interrupted):
+        return step.events
+    return step.events[: step.events.index(error.event)] if error.event in step.events else ()
