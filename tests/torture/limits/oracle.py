@@ -106,6 +106,9 @@ class Oracle:
 
     def throttle(self, job: JobRecord, until_us: int) -> None:
         limits = self.limits_of(job)
+        has_own_quota = any(limit.by == "scope" or (limit.scope and limit.by != "group") for _, limit in limits)
+        if has_own_quota:  # the limits that tenants share do not cool down
+            limits = [(name, limit) for name, limit in limits if limit.by in ("scope", "group") or limit.scope]
         for name, limit in [each for each in limits if each[1].rate or each[1].cost_rate] or limits:
             self.cooldowns[name][limit.key(job)] = max(self.cooldowns[name].get(limit.key(job), 0), until_us)
         if not limits:
