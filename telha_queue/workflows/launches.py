@@ -1,7 +1,7 @@
 """Recognizes the asyncio tasks that were created together and have yet to wait for anything.
 
 Up to their first wait, such tasks run in the order of their creation, so a replay repeats that order. Release 0.7.0
-derived the ids of agents' runs from it, and the runs that it has left unfinished keep those.
+derived the ids of agents' runs from it, and the workflows in which it has stored a run keep that derivation.
 """
 
 from __future__ import annotations

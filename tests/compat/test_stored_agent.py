@@ -50,3 +50,16 @@ def test_stored_runs_keep_their_ids(app):
     ids = chat.handle(job.job_id).result(0)
     assert [len({*each}) for each in ids] == [1] * 5
     assert len({each[0] for each in ids}) == 5
+
+
+@pytest.mark.parametrize("app", ["format_1_agent_approval"], indirect=True)
+def test_approved_tool_that_has_failed_keeps_its_id(app):
+    from tests.compat.stored_agent_approval import declare
+
+    chat = declare(app)
+    [job] = app.queue.list(kinds="chat")
+    assert job.last_error.startswith("ConnectionError: ")
+    for _ in range(2):  # the second replay no longer finds the failure that 0.7.0 has stored
+        chat.handle(job.job_id).retry()
+        run_due(app.queue, [chat.task])
+        assert app.queue.get(job.scope, job.job_id).last_error.splitlines()[0] == job.last_error.splitlines()[0]

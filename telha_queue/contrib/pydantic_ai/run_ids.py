@@ -36,32 +36,36 @@ class RunIds:
         self._counts: Counter[str] = Counter()
         """The number of runs of each task."""
         self._taken: set[str | None] = set()
-        """The ids that have been derived, and the stored ids of the runs that have moved."""
+        """The ids that have been derived, and the stored ids of the runs that now have others."""
         self._moved: dict[str | None, Sequence[str]] = {}
-        """The stored ids of those runs, by the id that was derived for each."""
+        """The stored ids of the runs that have moved, by the id that was derived for each."""
         self._launches: WeakKeyDictionary[Launch, tuple[str, int]] = WeakKeyDictionary()
         """For each launch, a digest of the runs before it, and the number of its own."""
+        self._has_run_of_0_7 = False
+        """Whether the replay has passed a run that release 0.7.0 has stored."""
         self.last: str | None = None
         """The id that was derived last."""
 
     def next_run_id(self, flow: AsyncFlow, earlier_keys: Iterable[str]) -> str:
         """Return the id of the run that the current task is starting."""
         task = f" of task {flow._run.branch.id}" if flow._run.is_in_branch else ""
-        self._counts[task] += 1
-        place = self._place_in_0_7(flow, earlier_keys) or f"run {self._counts[task]}{task}"
-        # A retry from an earlier step can load a history that has the discarded run, whose id must not recur.
-        self.last = str(uuid5(self._namespace, f"{place} after lease {last_step_lease.get()}"))
-        self._take(flow, self.last)
+        while self.last is None or self.last in self._taken:  # this skips the stored ids of earlier runs
+            self._counts[task] += 1
+            place = self._place_in_0_7(flow, earlier_keys) or f"run {self._counts[task]}{task}"
+            # A retry from an earlier step can load a history that has the discarded run, whose id must not recur.
+            self.last = str(uuid5(self._namespace, f"{place} after lease {last_step_lease.get()}"))
+        self._taken.add(self.last)
         return self.last
 
     def _place_in_0_7(self, flow: AsyncFlow, earlier_keys: Iterable[str]) -> str | None:
-        """Return the place that release 0.7.0 gave a run of a `gather`, if that release has stored the next step."""
+        """Return the place that release 0.7.0 gave a run of a `gather`, if that release may have started this one."""
         launch = starting_launch()
         # A stored step returns without a wait, so a branch that has taken one only seems to be starting.
         if launch is None or launch.creator() is not flow._run.own_task or branch_position.get() is not None:
             return None
         step = next((each for each in flow._replay.unreached_steps() if each.type == "step"), None)
-        if step is None or step.caller:
+        # A run can have had effects and no step, because an approved tool comes before the first request.
+        if not self._has_run_of_0_7 and (step is None or step.caller):
             return None
         earlier, count = self._launches.get(launch) or (value_digest(sorted(earlier_keys)), 0)
         self._launches[launch] = earlier, count + 1
@@ -78,12 +82,18 @@ class RunIds:
         self._require_unstored(flow, context.run_id)
         return [context.run_id, context.conversation_id]
 
-    def on_stored(self, flow: AsyncFlow, run_id: str | None, stored: Sequence[str]) -> None:
-        """Record the ids in a run's first reply."""
-        if run_id in self._taken and run_id != stored[0]:
-            self._take(flow, stored[0])
-            self._require_unstored(flow, run_id)
-            self._moved[run_id] = stored
+    def on_first_reply(self, flow: AsyncFlow, run_id: str | None, stored: Sequence[str] | None) -> None:
+        """Record the ids that a run's first reply has, if any."""
+        is_derived = run_id in self._taken
+        if stored is None:
+            self._has_run_of_0_7 |= is_derived
+        elif run_id != stored[0]:
+            if stored[0] in self._taken:
+                _halt(flow)
+            self._taken.add(stored[0])
+            if is_derived:
+                self._require_unstored(flow, run_id)
+                self._moved[run_id] = stored
 
     @contextmanager
     def as_stored(self, context: RunContext[Any]) -> Iterator[None]:
@@ -94,11 +104,6 @@ class RunIds:
             yield
         finally:
             context.run_id, context.conversation_id = derived
-
-    def _take(self, flow: AsyncFlow, run_id: str) -> None:
-        if run_id in self._taken:
-            _halt(flow)
-        self._taken.add(run_id)
 
     def _require_unstored(self, flow: AsyncFlow, run_id: str | None) -> None:
         field = f'"{IDS}":["{run_id}"'.encode()  # a search costs less than decoding each reply

@@ -240,6 +240,24 @@ def test_run_that_would_receive_the_id_of_another_stops_the_workflow(queue, befo
         run.result()
 
 
+@pytest.mark.parametrize("stored", [1, 2])
+def test_id_that_a_deploy_has_replaced_does_not_pass_to_the_next_run(queue, stored):
+    agent, ids, own_ids = Script().agent(), defaultdict(set), {}
+
+    async def workflow(flow):
+        for index, prompt in enumerate("abc"):
+            if index == stored:
+                await flow.wait("resume")
+            ids[prompt].add((await agent.run(prompt, run_id=own_ids.get(prompt))).run_id)
+
+    (run := Run(queue, workflow)).run()
+    own_ids["a"] = "own"
+    run.signal("resume")
+    run.result()
+    assert [len(each) for each in ids.values()] == [2, 1, 1]
+    assert len(set().union(*ids.values())) == 4
+
+
 def test_run_with_its_own_id_keeps_its_conversation(queue):
     async def late(flow, ask, is_replay):
         await reordered(flow, lambda prompt: ask(prompt, run_id=f"order {prompt}"), is_replay)
