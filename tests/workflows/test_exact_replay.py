@@ -488,6 +488,32 @@ def test_retry_stops_waiting_for_a_stored_thread_that_needs_the_retried_step(que
     assert (run.result(), calls) == (["parse", True], ["parse", "report", "parse"])
 
 
+@pytest.mark.parametrize("gap", ["before", "after"])
+@pytest.mark.usefixtures("never_stalls")
+def test_slow_thread_does_not_stop_a_retry(queue, clock, monkeypatch, gap):
+    monkeypatch.setattr(stored, "THREAD_STALL_SECS", 0)
+    calls = Calls(cover=[Flaky()])
+
+    async def flow_function(flow):
+        loop, has_ended = asyncio.get_running_loop(), asyncio.Event()
+
+        async def cover():
+            if gap == "after":
+                await has_ended.wait()
+            return await flow.step("upload", calls, "cover")
+
+        async def video():
+            await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(200), loop).result())
+            parts = [await flow.step("upload", calls, part) for part in "ab"]
+            has_ended.set()
+            return parts
+
+        return raise_first(await asyncio.gather(cover(), video(), return_exceptions=True))
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), sorted(calls)) == (["cover", ["a", "b"]], ["a", "b", "cover", "cover"])
+
+
 @pytest.mark.parametrize("failure", ["error", "timeout"])
 @pytest.mark.usefixtures("never_stalls")
 def test_retry_of_a_failed_step_keeps_the_events_before_it(queue, clock, failure):

@@ -1,7 +1,6 @@
 """A timeout that interrupts no step is repeated by a retry unless the workflow has handled it."""
 
 import asyncio
-from contextlib import suppress
 
 import anyio
 import pytest
@@ -9,7 +8,8 @@ import pytest
 from telha_queue import App, JobState
 from telha_queue.worker import JSON, Permanent, task
 from telha_queue.workflows.overlap import stored
-from tests.workflows.harness import Calls, Run, child, finish, pass_turns
+from telha_queue.workflows.steps import retry_from
+from tests.workflows.harness import ACME, Calls, Run, child, finish, pass_turns
 
 pytestmark = pytest.mark.quick
 
@@ -112,12 +112,15 @@ def test_app_retries_such_a_timeout(replay):
         assert workflow.enqueue().result(10**8) == program.calls == [*"abcd"]
 
 
-@pytest.mark.usefixtures("clock")
-def test_retry_of_a_dead_workflow_repeats_such_a_timeout(queue):
+@pytest.mark.parametrize("is_from_step", [False, True])
+def test_retry_of_a_dead_workflow_repeats_such_a_timeout(queue, is_from_step):
     run = Run(queue, Contended().run, max_attempts=1)
     assert run.run().state is JobState.DEAD
     assert [step.name for step in run.steps] == ["fetch", "fetch", MARKER, "asyncio timeout"]
-    run.retry()
+    if is_from_step:
+        retry_from(queue, ACME, run.job_id, "asyncio timeout")
+    else:
+        run.retry()
     run.run()
     assert [step.name for step in run.steps] == ["fetch", "fetch", MARKER, "fetch", "fetch", "pause"]
 
@@ -202,7 +205,8 @@ def caused_by_timeout():
 
 
 @pytest.mark.parametrize("error", [TimeoutError, caused_by_timeout])
-def test_caught_timeout_is_replayed_although_a_step_fails_with_a_timeout_error(queue, clock, error):
+@pytest.mark.parametrize("starts_task", [False, True])
+def test_caught_timeout_is_replayed_although_a_step_fails_with_a_timeout_error(queue, clock, error, starts_task):
     calls, runs = Calls(check=[error()]), []
 
     async def flow_function(flow):
@@ -214,9 +218,11 @@ def test_caught_timeout_is_replayed_although_a_step_fails_with_a_timeout_error(q
             await flow.step("check", calls, "check")
 
         consumer = asyncio.create_task(consume())
-        with suppress(TimeoutError):
+        try:
             await asyncio.wait_for(asyncio.Event().wait(), 0.05 if len(runs) == 1 else 3600)
-        batches.put_nowait("batch")
+        except TimeoutError:
+            putting = batches.put("batch")
+            await (asyncio.shield(putting) if starts_task else putting)
         await consumer
 
     run = Run(queue, flow_function, max_attempts=1)
@@ -254,13 +260,17 @@ def test_replay_that_fails_in_the_handler_of_a_timeout_keeps_the_later_steps(que
     assert (calls, [step.name for step in run.steps]) == (["refund"], ["refund", "pause"])
 
 
+@pytest.mark.parametrize("follows_stretch", [False, True])
 @pytest.mark.parametrize("poller", ["same task", "abandoned", "awaited"])
-def test_steps_within_a_timeout_do_not_give_it_unlimited_attempts(queue, clock, poller):
+def test_steps_within_a_timeout_do_not_give_it_unlimited_attempts(queue, clock, poller, follows_stretch):
     runs = []
 
     async def flow_function(flow):
         runs.append(None)
         has_timed_out = asyncio.Event()
+        if follows_stretch:
+            await asyncio.gather(flow.step("a", int), flow.step("b", int))
+            await flow.step("submit", int)
 
         async def poll():
             for number in range(len(runs)):

@@ -30,9 +30,14 @@ class WithdrawingReplay(RecordingReplay):
         failed = steps + [step for step, _ in self._failures.held if step.type == "step"]
         self._rewind_over({step.number for step in failed})
         self._delete_steps(steps)
-        if failed or not self._failures.held:
-            self._show_failure(failed[0] if failed else None, timers[0] if timers else 0)
-        self._store_markers(WITHDRAWN, self._stored_among(timers))
+        shown, timer = next(iter(failed), None), next(iter(timers), 0)
+        if shown is not None and shown.type != "step":  # no marker must take its number
+            self._show_failure(shown, timer)
+            self._withdraw_timers(timers)
+            return
+        self._withdraw_timers(timers)  # first, so that a retry from the failure keeps the markers
+        if shown is not None or not self._failures.held:
+            self._show_failure(shown, timer)
 
     def _rewind_over(self, numbers: set[int]) -> None:
         """Set `_last_number` to that of the last step that is not among these."""
@@ -50,15 +55,15 @@ class WithdrawingReplay(RecordingReplay):
         for batch in batches(rows, lambda pair: len(pair[1] or b"")):
             self.job._write_rows(batch)
 
-    def _stored_among(self, timers: list[int]) -> tuple[int, ...]:
-        """Return those that a replay would fire. Most timeouts end the run before any step can store them."""
+    def _withdraw_timers(self, timers: list[int]) -> None:
+        """Store a marker for those that a replay would fire. Most timeouts end the run before a step can store them."""
         stored: set[int] = set()
         for step in read_steps(self.queue, self.job.scope, self.job.job_id) if timers else ():
             if withdraws_timers(step):
                 stored.difference_update(step.events)
             elif step.ended_at is not None:
                 stored.update(step.events)
-        return tuple(sorted(stored.intersection(timers)))
+        self._store_markers(WITHDRAWN, tuple(sorted(stored.intersection(timers))))
 
     def _show_failure(self, step: Step | None, timer: int) -> None:
         """Tell operators and the next run which step or timeout has failed, after the steps that remain stored."""
