@@ -58,7 +58,7 @@ class MultiQueueSessionFactory:
         for _, wakeups in self._queues.values():
             wakeups.close()
 
-    def open(self, token: str | None, exposure: Exposure) -> Session:
+    def open(self, token: str | None, exposure: Exposure, proxy_sign: str | None = None) -> Session:
         """Open a session on the token's queue."""
         queue, wakeups = self._queues[token or ""]
         return Session(queue, OWNER, ThroughputCounter(), None, wakeups)
