@@ -161,9 +161,9 @@ class Chord:
         return None
 
     def _delete_claim(self, claim: JobRecord) -> None:
-        with suppress(InvalidTransition, JobNotFound):  # another delivery of the task has deleted it
+        with suppress(InvalidTransition, JobNotFound):  # an earlier attempt or another delivery has cancelled it
             self._store.call(self._store.queue.cancel, _CLAIM_SCOPE, claim.job_id)
-            self._store.call(self._store.queue.purge, _CLAIM_SCOPE, [claim.job_id])
+        self._store.call(self._store.queue.purge, _CLAIM_SCOPE, [claim.job_id])
 
     def _get(self, suffix: bytes) -> bytes | None:
         return self._store.get(self._prefix + suffix)

@@ -91,5 +91,10 @@ class ShutdownStep(bootsteps.StartStopStep):
 
     name = "telha_queue.contrib.celery.outages.ShutdownStep"
 
+    def create(self, worker: Any) -> None:
+        """Forget the shutdown of an earlier worker of this process, before the pool forks."""
+        global _shutdown_deadline
+        _is_stopping[0], _shutdown_deadline = 0, math.inf
+
     def close(self, worker: Any) -> None:
         begin_shutdown()

@@ -25,7 +25,7 @@ from telha_queue.testing import memory_queue
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.contrib.celery.jobs import FLAGS, ended, jobs_of, summary
 from tests.contrib.celery.outcome_tasks import wait_and_end
-from tests.contrib.celery.support import SCOPE, Broker, client_app, run_worker, wait_until
+from tests.contrib.celery.support import CONTROL_SCOPE, SCOPE, Broker, client_app, run_worker, wait_until
 from tests.contrib.celery.tasks import echo
 from tests.postgres import servers
 
@@ -93,6 +93,7 @@ def test_chord_starts_its_body_once_whichever_call_fails(jobs, fault, is_applied
         jobs.remove_limit(name)
         Overflow(jobs).drain()
         assert len(jobs.list(SCOPE, kinds=f"{name}:echo")) == 1
+        assert not jobs.list(CONTROL_SCOPE, state=JobState.DEAD)  # the claim
         if not has_failed:
             break
     assert position > 20
@@ -123,6 +124,38 @@ def test_messages_that_are_not_waited_for(fault, caller, retries):
         fault.calls_left = 0
         with pytest.raises(OperationalError, match="the disk is full"):
             caller(echo.delay, 1)
+
+
+@pytest.mark.quick
+def test_worker_waits_although_an_earlier_one_of_its_process_has_stopped(fault, monkeypatch):
+    monkeypatch.setattr(outages, "SHUTDOWN_SECS", -1)
+    step = outages.ShutdownStep(None)
+    with client_app("telha:///unused") as app:
+        step.close(None)
+        fault.calls_left = 0
+        with pytest.raises(StorageFull):
+            as_worker(app.backend.mark_as_done, "id", 7)
+        step.include(SimpleNamespace(steps=[]))
+        fault.calls_left = 0
+        as_worker(app.backend.mark_as_done, "id", 7)
+        assert app.backend.get_result("id") == 7
+
+
+@pytest.mark.quick
+def test_repeated_message_that_has_filled_the_backlog_is_stored_once(jobs, fault):
+    fault.is_applied = True
+    for position in count():
+        name = f"q{position}"
+        jobs.set_limit(name, scope=SCOPE, kinds=[f"{name}:"], waiting=1)
+        with client_app("telha:///unused", task_publish_retry_policy={"max_retries": 0}):
+            fault.calls_left = position
+            as_worker(echo.s(1).set(queue=name).delay)
+            has_failed, fault.calls_left = fault.calls_left < 0, -1
+        jobs.remove_limit(name)
+        Overflow(jobs).drain()
+        assert len(jobs.list(SCOPE, kinds=f"{name}:echo")) == 1
+        if not has_failed:
+            break
 
 
 @pytest.fixture
