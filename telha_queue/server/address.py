@@ -17,7 +17,8 @@ _PROXY_HEADERS = ("forwarded", "x-forwarded-", "x-real-ip", "via")
 
 def proxy_header(names: Iterable[str]) -> str | None:
     """Describe a header that proxies add, if one is among these lowercase names. Its caller could be anywhere."""
-    return next((f"the header {name}" for name in names if name.startswith(_PROXY_HEADERS)), None)
+    found = (name for name in names if name.startswith(_PROXY_HEADERS))
+    return next((f"the header {name}, which a local client can omit" for name in found), None)
 
 
 class Exposure(Enum):

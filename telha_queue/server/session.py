@@ -761,8 +761,8 @@ class SessionFactory:
         elif exposure is Exposure.OWNER or self.admits_anonymous(exposure):
             if proxy_sign is not None:
                 raise Unauthenticated(
-                    f"a token is required, because {proxy_sign} suggests a proxy: create one with telha token create, "
-                    "and for an HTTP proxy, start the server with --behind-proxy"
+                    f"a token is required, because the request looks forwarded: it uses {proxy_sign}; for a proxy, "
+                    "run telha token create, and for HTTP also start the server with --behind-proxy"
                 )
             principal = OWNER
         else:

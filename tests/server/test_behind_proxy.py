@@ -139,12 +139,15 @@ def test_forwarded_request_needs_a_token_without_the_flag(serve, http_client, ma
     signs = [{name: "a"} for name in ("Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Real-IP", "Via")]
     for headers in (*signs, {"Host": NAME}, {"Host": "192.0.2.1"}):
         response = client.get("/v1/counts", headers=headers)
-        assert (response.status_code, "--behind-proxy" in response.text) == (401, True)
+        assert response.status_code == 401
+        assert re.search("which a local client can .*--behind-proxy", response.text)
         assert [client.get(path, headers=headers).status_code for path in ("/jobs", "/healthz")] == [303, 200]
         assert client.post("/mcp", json={}, headers=headers).status_code == 401
-    connection = dial(server)
-    connection.sendall(b"GET /v1/counts HTTP/1.0\r\nHost: localhost\r\n\r\n")
-    assert connection.recv(12).endswith(b"401")
+    assert f"'{NAME}'" in client.get("/v1/counts", headers={"Host": NAME}).text
+    for path, status in (("/v1/counts", b"401"), ("/healthz", b"200"), ("/readyz", b"200")):
+        connection = dial(server)
+        connection.sendall(f"GET {path} HTTP/1.0\r\nHost: localhost\r\n\r\n".encode())
+        assert connection.recv(12).endswith(status)
     assert http_client(make_token("ann"), server=server).get("/v1/counts", headers=signs[0]).status_code == 200
 
 
@@ -153,7 +156,7 @@ def test_forwarded_grpc_call_needs_a_token(serve):
     with grpc.insecure_channel(serve(http=None).listeners[0].address) as channel:
         call = channel.unary_unary("/telha.jobs.v1.Jobs/Counts")
         call(b"", timeout=TIMEOUT_SECS)
-        with pytest.raises(grpc.RpcError, match="x-forwarded-for suggests a proxy"):
+        with pytest.raises(grpc.RpcError, match="x-forwarded-for, which a local client can omit"):
             call(b"", timeout=TIMEOUT_SECS, metadata=[("x-forwarded-for", "192.0.2.1")])
 
 

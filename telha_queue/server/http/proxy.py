@@ -11,15 +11,16 @@ from urllib.parse import quote
 from starlette.requests import Request
 from starlette.types import Scope
 
+from telha_queue.errors import short_repr
 from telha_queue.server.address import Address, Exposure, proxy_header
 
 
 def proxy_sign(request: Request) -> str | None:
-    """Describe what suggests that a request has come through a proxy, or return None."""
+    """Describe what suggests that a request has come through a proxy, with a local client's remedy, or return None."""
     if request.scope.get("http_version") == "1.0":  # the only trace that nginx's plain `proxy_pass` leaves
-        return "HTTP/1.0"
-    if Address(None, host_name(request)).exposure is not Exposure.MACHINE:
-        return "a Host other than localhost"
+        return "HTTP/1.0, which a local client can replace with HTTP/1.1"
+    if Address(None, name := host_name(request)).exposure is not Exposure.MACHINE:
+        return f"the Host {short_repr(name)}, which a local client can replace with localhost"
     return proxy_header(request.headers)
 
 
