@@ -119,9 +119,10 @@ class Tokens:
         except JobError as error:
             return f"all tokens are rejected: {error}"
         if suspended:
+            names = ", ".join(token.name for token in suspended)
             return (
                 "these tokens are suspended, because they may have been revoked after the backup: "
-                f"{names_of(suspended)}; accept them with telha token reinstate, or remove them with telha token revoke"
+                f"{names}; accept them with telha token reinstate, or remove them with telha token revoke"
             )
         if suspended is None or tokens:
             return None
@@ -248,11 +249,6 @@ class Tokens:
 
         self.storage.update(edit)
         return is_changed
-
-
-def names_of(tokens: Iterable[Token]) -> str:
-    """List the names of tokens for a message."""
-    return ", ".join(token.name for token in tokens)
 
 
 def _converted(document: TokenDocument, convert: Callable[[Any], Any]) -> TokenDocument:
