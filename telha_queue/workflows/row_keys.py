@@ -33,7 +33,7 @@ def are_other_rows(stored: RowKeys, given: RowKeys) -> bool:
     return any(stored.get(label, digest) != digest for label, digest in given.items())
 
 
-def _inputs(function: Any, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> Iterator[tuple[int | str, object]]:
+def _inputs(function: Any, args: tuple[Any, ...], kwargs: Mapping[str, Any]) -> Iterator[tuple[object, object]]:
     if type(function) is partial:
         function, args, kwargs = function.func, *arguments_of(function, args, kwargs)
     yield from enumerate(args)
