@@ -431,6 +431,30 @@ def test_retry_of_a_failed_step_keeps_the_order_of_the_others(queue, clock, gap,
     assert (record.state, runs) == (JobState.COMPLETED, [["a", "b"]] * 2), record.last_error
 
 
+def test_retry_goes_on_without_a_thread_that_preceded_the_failed_step(queue, clock, monkeypatch):
+    """The stored end of `fetch` has to follow its retried step, so the replay must not wait for it."""
+    monkeypatch.setattr(stored, "STALL_SECS", 0.05)
+    calls, runs = Calls(parse=[Flaky()]), []
+
+    async def flow_function(flow):
+        runs.append(lock := asyncio.Lock())
+
+        async def fetch():
+            async with lock:
+                if len(runs) == 1:
+                    await asyncio.to_thread(int)
+                await asyncio.gather(flow.step("save", calls, "parse"))
+
+        async def other():
+            async with lock:
+                await asyncio.gather(flow.step("save", calls, "other"))
+
+        raise_first(await asyncio.gather(fetch(), other(), return_exceptions=True))
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, calls) == (JobState.COMPLETED, ["parse", "other", "parse"]), record.last_error
+
+
 @pytest.mark.usefixtures("never_stalls")
 def test_replay_of_a_retry_lets_no_step_overtake_a_thread(queue, clock):
     """The step that the first run has stored waits for the lock, so the steps of the retry have to overtake it."""
