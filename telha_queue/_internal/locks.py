@@ -1,7 +1,8 @@
 """Synchronization primitives that neither a fork nor an exception from a signal handler can leave locked.
 
 `threading.Condition` takes and releases its lock in Python methods, where an exception such as KeyboardInterrupt can
-arrive between the lock and the `with` block. The interpreter leaves no such gap around a lock's own methods.
+arrive between the lock and the `with` block. The interpreter leaves no such gap around a lock's own methods, except in
+Python 3.14, where every `with` statement has one.
 """
 
 from __future__ import annotations

@@ -22,6 +22,8 @@ def interrupt(function, position):
     points = count()
 
     def profile(frame, event, argument):
+        if event == "c_return" and argument.__name__ == "__enter__":
+            return  # Python 3.15 runs no handler here, and in 3.14, no `with` statement is safe from one
         is_near_lock = frame.f_globals is vars(threading) or (event == "c_return" and argument.__name__ == "acquire")
         if event in ("call", "c_return") and is_near_lock and next(points) == position:
             raise KeyboardInterrupt
