@@ -43,7 +43,7 @@ def test_restore_suspends_tokens_until_they_are_reinstated(telha: Telha, source:
     for name in ("alice", "bob"):
         telha("token", "create", name, "--all-scopes", "--path", source)
     telha("snapshot", source, tmp_path / "s")
-    assert "after the snapshot: alice, bob; " in telha("restore", tmp_path / "s", tmp_path / "r").stderr
+    assert "after the backup: alice, bob; " in telha("restore", tmp_path / "s", tmp_path / "r").stderr
     path = ("--path", tmp_path / "r")
     assert "alice (suspended)" in telha("token", "list", *path).stdout
     assert [telha("token", "reinstate", *names, *path).exit_code for names in ([], ["eve"], ["bob"])] == [2, 1, 0]

@@ -40,6 +40,8 @@ class LimitOracle:
 
     def throttle(self, job: JobRecord, until_us: int, name: str | None) -> None:
         limits = [limit for limit in self._limits_of(job) if name in (None, limit.name)]
+        if any(limit.by == "scope" or (limit.scope and limit.by != "group") for limit in limits):
+            limits = [limit for limit in limits if limit.by in ("scope", "group") or limit.scope]  # those not shared
         for limit in [limit for limit in limits if limit.rate or limit.cost_rate] or limits:
             cooldowns, key = self.cooldowns[limit.name], _key(limit, job)
             cooldowns[key] = max(cooldowns.get(key, 0), until_us)

@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.pages.test_browser import VIEWPORTS, browser, check_layout, fast_polling, open_page  # noqa: F401 - fixtures
+from tests.polling import wait_until
 from tests.sample_agent import hostile_agent
 
 pytestmark = pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
@@ -56,7 +57,9 @@ def test_hung_agent(page, support, clock):
     with support.hung() as job:
         page.goto(f"/jobs/{job.job_id}")
         expect(page.get_by_text("is running past step 4")).to_be_visible()
-        clock.advance(20)
+        clock.advance(10)  # the page refreshes only as the clock moves, so the worker must record the step in between
+        wait_until(lambda: "has been running" in page.request.get(page.url).text())
+        clock.advance(10)
         expect(page.get_by_text('has been running the step "support: track_parcel" for 20 s')).to_be_in_viewport()
         steps = show(page, job.job_id)
         expect(steps.get_by_role("listitem").last).to_have_text("support: track_parcel running 20 s so far")

@@ -163,7 +163,7 @@ pid = os.fork()
 if pid == 0:
     signal.alarm(30)
     if exit_mode == "raise":
-        os.close(2)
+        os.dup2(os.open(os.devnull, os.O_WRONLY), 2)
         raise RuntimeError
     if exit_mode == "sys.exit":
         sys.exit(0)
