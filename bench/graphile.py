@@ -47,7 +47,7 @@ def run(options: Options) -> Data:
     def drain(case: Case, name: str) -> dict[str, int]:
         # On a server of its own, a turn cannot meet a checkpoint that the earlier turns have caused.
         with scratch_directory(options.folder) as directory, Server(SERVER_SETTINGS, parent=directory) as postgres:
-            return measure(QUEUES[name], case, TASKS, options, postgres=postgres, analyzes=True)
+            return measure(QUEUES[name], case, TASKS, options, postgres=postgres)
 
     results, failures = take_turns({CASE: QUEUES}, drain, options.size(ROUNDS, 1))
     figures = {

@@ -27,6 +27,7 @@ class Workload(NamedTuple):
 
 WORKLOADS = {
     "small": Workload(),
+    "small, half the backlog": Workload((DRAIN,)),
     "small with results": Workload(has_result=True),
     "document": Workload(has_documents=True, has_result=True),
     "document with reaping": Workload((DRAIN,), has_documents=True, has_result=True, reaper_interval_secs=0.25),

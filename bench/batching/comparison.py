@@ -19,6 +19,7 @@ MAX_SPEED_RATIO = 1.25
 """Optimized builds of adjacent versions differ by less, and an unoptimized build by more."""
 
 DRAIN_SECS = 3
+ON_POSTGRES = (DEF, ASYNC, "gylo", "pgqueuer")
 BACKLOGS = {
     Case("small", "sync"): {
         DEF: 250_000,
@@ -33,17 +34,21 @@ BACKLOGS = {
         "BullMQ": 4000,
         "Huey": 7000,
     },
-    Case("small", POSTGRES): dict.fromkeys((DEF, ASYNC, "gylo", "pgqueuer"), 60_000),
+    Case("small", POSTGRES): dict.fromkeys(ON_POSTGRES, 64_000),
+    Case("small, half the backlog", POSTGRES): dict.fromkeys(ON_POSTGRES, 32_000),
     Case("small", "os"): {DEF: 280_000, ASYNC: 280_000, "blitzq": 120_000, "cauli": 120_000, "Huey": 15_000},
     Case("document", "sync"): dict.fromkeys((DEF, ASYNC, "blitzq", "cauli"), 25_000),
-    Case("document", POSTGRES): {DEF: 12_000, ASYNC: 12_000, "gylo": 10_000, "pgqueuer": 5000},
+    Case("document", POSTGRES): dict.fromkeys(ON_POSTGRES, 10_000),
     Case("document", "os"): dict.fromkeys((DEF, ASYNC, "blitzq", "cauli"), 25_000),
     Case("document with reaping", "sync"): {DEF: 25_000},
     Case("1 ms of CPU", "os"): dict.fromkeys((DEF, "blitzq", "Huey"), 4500),
     Case("50 ms of waiting", "os"): {ASYNC: 50_000, "blitzq": 50_000, "taskiq": 15_000},
     Case("delay to start", "os"): dict.fromkeys((DEF, "blitzq", "cauli", "taskiq", "Huey"), 412),
 }
-"""The systems of each case, with their tasks in the first round. Later rounds are sized by the previous rate."""
+"""The systems of each case, with their tasks in the first round. Later rounds are sized by the previous rate.
+
+On PostgreSQL, a rate can depend on the backlog, so every system and round has the same.
+"""
 
 
 def probe_interpreters(options: Options, peers_python: str, packages: Collection[str] = PEERS) -> dict[str, Any]:
@@ -74,7 +79,7 @@ def run(options: Options, peers_python: str, limit_secs: float) -> dict[str, Any
 
     def turn(case: Case, name: str) -> dict[str, int]:
         result = measure(SYSTEMS[name], case, backlogs[case][name], options, peers_python, postgres)
-        if DRAIN in result:
+        if DRAIN in result and case.store != POSTGRES:
             first = BACKLOGS[case][name]  # the bounds limit an outlier's effect, and Redis's memory
             backlogs[case][name] = min(max(DRAIN_SECS * result[DRAIN], first // 2), 2 * first)
         return result

@@ -76,12 +76,8 @@ def measure(
     options: Options,
     peers_python: str = sys.executable,
     postgres: Server | None = None,
-    analyzes: bool = False,
 ) -> dict[str, int]:
-    """Return the workload's figures on a new store, the length of any drain as "ms", and SERVER_CPU on PostgreSQL.
-
-    With `analyzes`, PostgreSQL's statistics are updated before the workers start.
-    """
+    """Return the workload's figures on a new store, the length of any drain as "ms", and SERVER_CPU on PostgreSQL."""
 
     def server_secs() -> float:
         return server_cpu_secs(postgres) if case.store == POSTGRES else 0
@@ -96,7 +92,7 @@ def measure(
         programs = Programs(directory, app, python, location=location, workload=case.workload, variant=system.variant)
         with programs.running("bench.batching.producer {app}") as [producer]:
             wait_until(lambda: (directory / "ready").exists() or producer.poll(), LIMIT_SECS, poll_secs=0.05)
-            if analyzes:
+            if case.store == POSTGRES:  # otherwise the plans would depend on when autovacuum has come by
                 analyze(location)
             secs_before = server_secs()
             with programs.running(*(each + flags for each in system.workers), kills=system.is_peer):

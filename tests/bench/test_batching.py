@@ -40,7 +40,7 @@ def test_system_runs_every_task(case, name, request, require_redis):
 @pytest.mark.skipif(not graphile.PACKAGE.exists(), reason="make bench-graphile installs Graphile Worker")
 def test_graphile_runs_every_task(postgres):
     system = graphile.QUEUES[graphile.GRAPHILE]
-    figures = systems.measure(system, graphile.CASE, 20, OPTIONS, postgres=postgres, analyzes=True)
+    figures = systems.measure(system, graphile.CASE, 20, OPTIONS, postgres=postgres)
     assert min(figures[DRAIN], figures[SERVER_CPU]) > 0
 
 
