@@ -455,6 +455,50 @@ def test_retry_goes_on_without_a_thread_that_preceded_the_failed_step(queue, clo
     assert (record.state, calls) == (JobState.COMPLETED, ["parse", "other", "parse"]), record.last_error
 
 
+def test_retry_repeats_a_timeout_although_an_earlier_task_is_late(queue, clock, monkeypatch):
+    monkeypatch.setattr(stored, "STALL_SECS", 0.05)
+    calls, runs = Calls(parse=[Flaky()]), []
+
+    async def flow_function(flow):
+        runs.append(has_timed_out := asyncio.Event())
+        has_parsed = asyncio.Event()
+
+        async def late():
+            await flow.step("begin", int)
+            if len(runs) == 1:  # like I/O outside steps, which is slow in the retry
+                loop, has_read = asyncio.get_running_loop(), asyncio.Event()
+                threading.Timer(0.01, loop.call_soon_threadsafe, [has_read.set]).start()
+                await has_read.wait()
+            else:
+                await has_parsed.wait()
+
+        async def hang():
+            calls("primary")
+            await asyncio.Event().wait()
+
+        async def quote():
+            try:
+                async with asyncio.timeout(0.3):
+                    return "primary", await flow.step("quote", hang)
+            except TimeoutError:
+                has_timed_out.set()
+                await has_parsed.wait()
+                return "fallback", await flow.step("quote", lambda: calls("fallback"))
+
+        async def parse():
+            await has_timed_out.wait()
+            try:
+                await flow.step("parse", calls, "parse")
+            finally:
+                has_parsed.set()
+
+        raise_first(outcomes := await asyncio.gather(late(), quote(), parse(), return_exceptions=True))
+        return outcomes[1]
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), calls) == (["fallback", "fallback"], ["primary", "parse", "fallback", "parse"])
+
+
 @pytest.mark.usefixtures("never_stalls")
 def test_replay_of_a_retry_lets_no_step_overtake_a_thread(queue, clock):
     """The step that the first run has stored waits for the lock, so the steps of the retry have to overtake it."""
