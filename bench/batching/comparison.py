@@ -47,7 +47,7 @@ BACKLOGS = {
 }
 """The systems of each case, with their tasks in the first round. Later rounds are sized by the previous rate.
 
-On PostgreSQL, a rate can depend on the backlog, so every system and round has the same.
+On PostgreSQL, a rate can depend on the backlog, so all systems and rounds have the same backlog.
 """
 
 

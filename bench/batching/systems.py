@@ -92,7 +92,7 @@ def measure(
         programs = Programs(directory, app, python, location=location, workload=case.workload, variant=system.variant)
         with programs.running("bench.batching.producer {app}") as [producer]:
             wait_until(lambda: (directory / "ready").exists() or producer.poll(), LIMIT_SECS, poll_secs=0.05)
-            if case.store == POSTGRES:  # otherwise the plans would depend on when autovacuum has come by
+            if case.store == POSTGRES:  # otherwise the plans would depend on whether autovacuum has run
                 analyze(location)
             secs_before = server_secs()
             with programs.running(*(each + flags for each in system.workers), kills=system.is_peer):
