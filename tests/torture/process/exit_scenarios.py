@@ -136,10 +136,11 @@ def exit_with_busy_threads(folder: Path) -> None:
 
     def work(n: int) -> None:
         started.wait(TIMEOUT_SECS)
-        while True:
-            job = queue.lease_next(ACME, None if n % 2 else "nothing", worker_id="w", wait_secs=0.001 * n)
-            if isinstance(job, JobRecord):
-                queue.release(job)
+        with suppress(StoreClosed):  # Python can abort if a daemon thread prints a traceback during exit
+            while True:
+                job = queue.lease_next(ACME, None if n % 2 else "nothing", worker_id="w", wait_secs=0.001 * n)
+                if isinstance(job, JobRecord):
+                    queue.release(job)
 
     for n in range(16):
         threading.Thread(target=work, args=(n,), daemon=True).start()
