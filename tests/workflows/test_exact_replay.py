@@ -431,8 +431,8 @@ def test_retry_of_a_failed_step_keeps_the_order_of_the_others(queue, clock, gap,
     assert (record.state, runs) == (JobState.COMPLETED, [["a", "b"]] * 2), record.last_error
 
 
-def test_retry_goes_on_without_a_thread_that_preceded_the_failed_step(queue, clock, monkeypatch):
-    """The stored end of `fetch` has to follow its retried step, so the replay must not wait for it."""
+def test_retry_halts_if_it_waits_for_a_task_after_omitting_a_thread(queue, clock, monkeypatch):
+    """The replay has diverged before the failed step, so the stored steps after it may belong to other calls."""
     monkeypatch.setattr(stored, "STALL_SECS", 0.05)
     calls, runs = Calls(parse=[Flaky()]), []
 
@@ -452,7 +452,8 @@ def test_retry_goes_on_without_a_thread_that_preceded_the_failed_step(queue, clo
         raise_first(await asyncio.gather(fetch(), other(), return_exceptions=True))
 
     record = finish(Run(queue, flow_function), clock)
-    assert (record.state, calls) == (JobState.COMPLETED, ["parse", "other", "parse"]), record.last_error
+    assert (record.state, calls) == (JobState.DEAD, ["parse", "other"])
+    assert "StepMismatch" in record.last_error
 
 
 def test_retry_repeats_a_timeout_although_an_earlier_task_is_late(queue, clock, monkeypatch):

@@ -104,7 +104,7 @@ def expected_calls(node, is_handled=False):
 
 class Program:
     def __init__(self, rng):
-        self.calls, self._rng = Counter(), rng
+        self.calls, self._rng, self._seed = Counter(), rng, rng.random()
 
     async def run(self, flow, node, slots=None):
         async with slots or nullcontext():
@@ -137,18 +137,18 @@ class Program:
             await asyncio.create_task(nested(), context=copy_context())
 
     async def _step(self, flow, name, fails=False):
-        await self._take_time()
+        await self._take_time(Random(f"{self._seed} {name}"))  # outside steps, a retry must use the same threads
         await flow.step("work", self._work, name, fails)
 
     async def _work(self, name: str, fails: bool) -> None:
-        await self._take_time()
+        await self._take_time(self._rng)
         self.calls[name] += 1
         if fails and self.calls[name] == 1:
             raise Permanent(name)
 
-    async def _take_time(self):
-        for _ in range(self._rng.randrange(3)):
-            await (asyncio.to_thread(int) if self._rng.random() < 0.5 else asyncio.sleep(0))  # sleep: one turn
+    async def _take_time(self, rng):
+        for _ in range(rng.randrange(3)):
+            await (asyncio.to_thread(int) if rng.random() < 0.5 else asyncio.sleep(0))  # sleep: one turn
 
 
 @pytest.mark.parametrize("number", range(scaled(60)))
