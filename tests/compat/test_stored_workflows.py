@@ -15,6 +15,7 @@ from telha_queue.worker.leasing.stop_reports import report_stop
 from telha_queue.workflows import send_signal
 from tests.compat import (
     stored_arrivals,
+    stored_cancelling,
     stored_captures,
     stored_checkpoints,
     stored_clean_up,
@@ -201,6 +202,14 @@ def test_stored_primary_key_is_compared(app, order_id):
         assert handle.result(0) == 1
     else:
         assert "another database row" in handle.record().last_error
+
+
+@pytest.mark.parametrize("app", ["format_1_cancelling"], indirect=True)
+def test_retry_need_not_repeat_the_stored_call_of_a_cancelled_task(app):
+    handle = stored_cancelling.declare(app, is_fixed=True).handle(app.queue.list(ACME, kinds="publish")[0].job_id)
+    handle.retry()
+    run_due(app.queue, app.tasks)
+    assert handle.result(0) == "published"
 
 
 @pytest.mark.parametrize("app", ["format_1_captures"], indirect=True)

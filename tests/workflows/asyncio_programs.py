@@ -9,7 +9,7 @@ from tests.workflows.harness import pass_turns
 
 SHAPES = [
     "in_turn", "gather", "group", "semaphore", "lock", "as_completed", "bare_as_completed", "window", "wait_all",
-    "pool", "race", "timeout", "nap", "thread", "caught", "group_error", "collected",
+    "pool", "race", "timeout", "nap", "thread", "caught", "group_error", "collected", "failing_last",
 ]  # fmt: skip
 _SINGLE = "timeout", "caught", "nap", "thread"
 _CATCHING = "group_error", "collected", "race"
@@ -226,6 +226,12 @@ class Program:
             if isinstance(each, BaseException) and not isinstance(each, Declined):
                 raise each
         return [await self._step(f"{node.label}.undo", "plain", str(error)), *_joined(values)]
+
+    async def failing_last(self, node, start):
+        """The other children store their steps after one has failed, and in a retry, they wait for its slot."""
+        limit = asyncio.Semaphore(1 + int(node.number * 2))
+        await asyncio.wait(tasks := [start(self._limited(limit, child)) for child in node.children])
+        return _joined(task.result() for task in tasks)
 
 
 def _joined(lists):
