@@ -1,6 +1,7 @@
 """A retry cannot repeat the order that followed its failed step, and must still not guess a value or repeat a step."""
 
 import asyncio
+from contextlib import suppress
 
 import pytest
 
@@ -107,6 +108,46 @@ def test_declared_change_keeps_the_value_unless_the_retried_step_may_have_caused
         assert run.result() == 100
 
 
+@pytest.mark.parametrize("after_failure", PLACES[1:], indirect=True)  # the main task is matched by position
+def test_declared_change_gives_no_item_of_a_loop_the_value_of_another(after_failure, clock):
+    received = []
+
+    async def body(flow, is_retry):
+        flow.changed("fetch")
+        for item in "abc" if is_retry else "bc":
+            received.append((item, await flow.step("fetch", str, item)))
+
+    assert finish(after_failure(body), clock).state is JobState.DEAD
+    assert received == [("b", "b"), ("c", "c")]
+
+
+def test_step_does_not_run_again_after_a_handled_error_of_a_group(after_failure, clock):
+    """On Python 3.11, that error leaves the task's count of cancellations at 1."""
+    calls = Calls()
+
+    async def fail():
+        raise LookupError
+
+    async def body(flow, is_retry):
+        with suppress(ExceptionGroup):
+            async with asyncio.TaskGroup() as group:
+                group.create_task(fail())
+        await asyncio.gather(flow.step("charge", calls, 101 if is_retry else 100))
+
+    assert (finish(after_failure(body), clock).state, calls) == (JobState.DEAD, [100])
+
+
+@pytest.mark.parametrize("items", ["abc", "bca"])
+def test_step_does_not_run_again_in_a_task_whose_id_has_shifted(after_failure, clock, items):
+    calls = Calls()
+
+    async def body(flow, is_retry):
+        mails = [flow.step("mail", str, item) for item in (items if is_retry else "bc")]
+        await asyncio.gather(*mails, flow.step("charge", calls, len(mails)))
+
+    assert (finish(after_failure(body), clock).state, calls) == (JobState.DEAD, [2])
+
+
 @pytest.mark.parametrize("is_shielded", [False, True])
 @pytest.mark.parametrize("clean_up", ["same argument", "other argument"])
 def test_branch_that_the_error_had_cancelled_goes_on(queue, clock, clean_up, is_shielded):
@@ -136,7 +177,7 @@ def test_branch_that_the_error_had_cancelled_goes_on(queue, clock, clean_up, is_
     assert calls == ["check", "cancelled", "check", "work"] + ["done"] * (clean_up == "other argument")
 
 
-def pipeline(calls, slots):
+def pipeline(calls, slots, summary=None):
     """Return a workflow whose producers share some slots, and whose consumer takes their items from a queue.
 
     In the first run, "a" fails before the others begin, and "c" overtakes "b" if there is a slot for it.
@@ -146,6 +187,10 @@ def pipeline(calls, slots):
     async def fetch(item):
         await pass_turns(500 if item == "b" else 0)
         return calls(item)
+
+    def close():
+        calls("close")
+        return summary
 
     async def flow_function(flow):
         runs.append(None)
@@ -161,7 +206,7 @@ def pipeline(calls, slots):
             while item := await items.get():
                 await flow.step("parse", calls, f"parse {item}")
                 await flow.step("save", calls, f"save {item}")
-            await flow.step("close", calls, "close")
+            await flow.step("close", close)
 
         consumer = asyncio.create_task(consume())
         producers = [asyncio.create_task(produce(item)) for item in "abc"]
@@ -188,6 +233,12 @@ def test_consumer_may_add_a_round_before_its_stored_last_step(queue, clock):
     record = finish(Run(queue, pipeline(calls, 3)), clock)
     assert record.state is JobState.COMPLETED, record.last_error
     assert calls[-4:] == ["close", "a", "parse a", "save a"]
+
+
+def test_consumer_that_has_added_a_round_does_not_receive_the_stored_summary(queue, clock):
+    record = finish(Run(queue, pipeline(Calls(a=[Flaky()]), 3, summary="two items")), clock)
+    assert record.state is JobState.DEAD
+    assert "'close' does not match" in record.last_error
 
 
 def test_new_item_before_the_stored_ones_halts_until_those_may_run_again(queue, clock):

@@ -276,7 +276,7 @@ def test_steps_within_a_timeout_do_not_give_it_unlimited_attempts(queue, clock, 
             for number in range(len(runs)):
                 await flow.step("check", int, number)
             await has_timed_out.wait()
-            await flow.step("close", int)
+            await flow.step("close", lambda: None)  # a value would be stale after the retry's further checks
 
         polling = None if poller == "same task" else asyncio.create_task(poll())
         try:

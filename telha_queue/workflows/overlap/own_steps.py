@@ -1,19 +1,20 @@
-"""Holds each branch to its own stored steps after a gap, where the order among the branches is only a preference.
+"""Checks each branch's calls against its own stored steps, after the gap that a retried step has left in the order.
 
-A retried step does not end where its error did, so the branches that wait for it may go on in another order, or with
-other work. A replay cannot tell that from I/O outside steps, or from a deploy. It therefore applies two rules:
+A retried step does not end where its error did, so other branches may go on in another order, or with other work. A
+replay cannot tell that from I/O outside steps, or from a deploy. A branch *skips* a stored step if it begins or replays
+another step first. Two rules apply:
 
-- A branch does not receive a step that it has passed, because the value may be older than what it has done since.
-- A branch does not run a new step while one of its stored steps has that name, because that could repeat the work.
+- A new step does not begin while a stored step of its branch has its name, because it could repeat that work. The same
+  holds for the steps of any branch that has skipped one or has ended, because the ids of tasks may have shifted.
+- A branch does not receive the value of a step that it has skipped, which may be older than what it has done since.
 
-A loop passes no step by taking its stored items in another order, or by adding a round. Unordered calls are exempt from
-both rules, and so are the steps of a cancelled task, which the withdrawn error may have caused.
+Unordered calls are exempt. So are the steps that a task called while it was being cancelled, perhaps by that error.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from telha_queue.workflows.overlap.calls import FlowCall, Request
 from telha_queue.workflows.overlap.journal import Journal
@@ -22,53 +23,66 @@ from telha_queue.workflows.steps import Step
 
 
 class OwnSteps:
-    """Records the steps that branches pass, and finds the calls that the rules forbid."""
+    """Records the steps that branches skip, and finds the calls that the rules forbid."""
 
     def __init__(self, journal: Journal) -> None:
         self._journal = journal
 
-    def on_overtaking(self, request: Request, step: Step, earlier: Sequence[Step]) -> None:
-        """Record that a call receives a step before some earlier ones of that step's branch."""
+    def on_overtaking(self, request: Request, step: Step, overtaken: Sequence[Step]) -> None:
+        """Record that a call receives a stored step before some earlier ones."""
         if request.call.caller != step.caller or request.is_unordered or self._journal.is_strict:
             return
-        if self._journal.is_reordered and any(each.name == step.name for each in earlier):
-            return  # other branches may have supplied its items in another order
-        if self._is_further_round(request.call):  # an earlier retry may have added it
-            earlier = [each for each in earlier if each.lease == step.lease]
-        self._journal.passed.update(each.number for each in earlier if not each.cancelling)
+        own = [each for each in overtaken if each.caller == step.caller and not each.cancelling]
+        if self._journal.may_have_diverged and any(each.name == step.name for each in own):
+            return  # it is a loop, to which other branches have supplied the same items in another order
+        for each in own:
+            self._skip(each, for_new_step=each.lease != step.lease)  # new in the retry that has stored it
 
     def admit(self, requests: Iterable[Request]) -> list[Request]:
-        """Return the new calls that may begin, and record that they pass the remaining steps of their branches."""
-        admitted, remaining = [], self._by_caller()
+        """Return the new calls that may begin, and mark the remaining steps of their branches as skipped."""
+        by_caller, abandoned_names = defaultdict(list), set()
+        for step in self._remaining():
+            by_caller[step.caller].append(step)
+            if step.caller in self._journal.departed:
+                abandoned_names.add(step.name)
+        admitted = []
         for request in requests:
-            steps = [] if request.is_unordered else remaining[request.call.caller]
-            if any(each.name == request.call.name for each in steps):
-                continue
+            if not request.is_unordered:
+                name, own = request.call.name, by_caller[request.call.caller]
+                if name in abandoned_names or any(each.name == name for each in own):
+                    continue
+                for each in own:
+                    self._skip(each, for_new_step=True)
+                    abandoned_names.add(each.name)
             admitted.append(request)
-            if not self._is_further_round(request.call):
-                self._journal.passed.update(each.number for each in steps)
         return admitted
 
-    def _is_further_round(self, call: FlowCall) -> bool:
-        return (call.caller, call.name) in self._journal.received
+    def _skip(self, step: Step, *, for_new_step: bool) -> None:
+        """A consumer may run new steps before its last one. If that has no value, it is simply not repeated."""
+        self._journal.departed.add(step.caller)
+        has_outcome = step.exception is not None or step.value not in (b"", b"null")
+        if has_outcome or not for_new_step:
+            self._journal.stale.add(step.number)
 
-    def namesake(self, call: FlowCall) -> Step | None:
+    def conflicting_step(self, call: FlowCall) -> Step | None:
         """Return the stored step that keeps a call from beginning."""
-        return next((each for each in self._by_caller()[call.caller] if each.name == call.name), None)
+        callers = {call.caller, *self._journal.departed}
+        return next((each for each in self._remaining() if each.name == call.name and each.caller in callers), None)
 
-    def _by_caller(self) -> defaultdict[int, list[Step]]:
-        steps = defaultdict(list)
-        for step in self._journal.steps():
-            if not step.cancelling:
-                steps[step.caller].append(step)
-        return steps
+    def is_in_loop(self, step: Step) -> bool:
+        """Whether the branch of a step has stored another with that name."""
+        alike = (each for each in self._journal.steps() if (each.caller, each.name) == (step.caller, step.name))
+        return (step.caller, step.name) in self._journal.received or any(each is not step for each in alike)
+
+    def _remaining(self) -> Iterator[Step]:
+        return (each for each in self._journal.steps() if not each.cancelling)
 
 
 def differs_in_retry(call: FlowCall, step: Step) -> StepMismatch:
     """Return the error for a call that the rules forbid."""
     return StepMismatch(
-        f"after the retry of a failed step, a task calls {call.name!r} with other arguments or at another point than "
-        f"when it stored step {step.number}. If that task depends on the retried step, retry with "
-        f"from_step={step.number} to run that step and the later ones again. If it may take its items in any order, "
-        f"declare the workflow with unordered_branches=True"
+        f"after the retry of a failed step, the arguments or the order of a task's calls have changed, so "
+        f"{call.name!r} does not match stored step {step.number}. If the order does not matter, declare the workflow "
+        f"with unordered_branches=True; a call with changed arguments then runs as a new step. Otherwise, once the "
+        f"job is dead, retry it with from_step={step.number}, which repeats that step and all later ones"
     )
