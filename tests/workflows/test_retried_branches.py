@@ -177,6 +177,57 @@ def test_branch_that_the_error_had_cancelled_goes_on(queue, clock, clean_up, is_
     assert calls == ["check", "cancelled", "check", "work"] + ["done"] * (clean_up == "other argument")
 
 
+@pytest.mark.parametrize(("items", "failing"), [("abcd", "bc"), ("abcdef", "ae")])
+def test_pool_that_starts_a_task_for_each_item_gives_none_the_value_of_another(queue, clock, items, failing):
+    calls, values = Calls(**{item: [Flaky()] for item in failing}), set()
+
+    async def fetch(item):
+        return calls(item)
+
+    async def flow_function(flow):
+        flow.changed("fetch")
+        rest, tasks = [*items], []
+
+        async def process(item):
+            values.add((item, await flow.step("fetch", fetch, item)))
+            await flow.step("save", fetch, item.upper())
+
+        async def work():
+            while rest:
+                tasks.append(task := asyncio.create_task(process(rest.pop(0))))
+                await asyncio.wait([task])
+
+        await asyncio.gather(work(), work())
+        return [task.result() for task in tasks]
+
+    record = finish(Run(queue, flow_function), clock)
+    assert values <= set(zip(items, items, strict=True))
+    assert (record.state, sorted(calls)) == (JobState.COMPLETED, sorted(items + items.upper() + failing))
+
+
+def test_main_task_may_use_the_name_of_a_step_that_a_branch_no_longer_calls(queue, clock):
+    calls = Calls(check=[Flaky()])
+
+    async def flow_function(flow):
+        checked = []
+
+        async def check():
+            checked.append(await flow.step("check", calls, "check"))
+
+        async def monitor():
+            await asyncio.wait([checking])
+            if not checked:
+                await flow.step("notify", calls, "incomplete")
+
+        checking = asyncio.create_task(check())
+        await asyncio.create_task(monitor())
+        await checking
+        await flow.step("notify", calls, "finished")
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, calls) == (JobState.COMPLETED, ["check", "incomplete", "check", "finished"])
+
+
 def pipeline(calls, slots, summary=None):
     """Return a workflow whose producers share some slots, and whose consumer takes their items from a queue.
 

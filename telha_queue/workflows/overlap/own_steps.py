@@ -6,6 +6,7 @@ another step first. Two rules apply:
 
 - A new step does not begin while a stored step of its branch has its name, because it could repeat that work. The same
   holds for the steps of any branch that has skipped one or has ended, because the ids of tasks may have shifted.
+  Once branches have exchanged steps of that name, as in a pool, a step's caller says nothing, and this rule is off.
 - A branch does not receive the value of a step that it has skipped, which may be older than what it has done since.
 
 Unordered calls are exempt. So are the steps that a task called while it was being cancelled, perhaps by that error.
@@ -16,7 +17,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 
-from telha_queue.workflows.overlap.calls import FlowCall, Request
+from telha_queue.workflows.overlap.calls import MAIN_ID, FlowCall, Request
 from telha_queue.workflows.overlap.journal import Journal
 from telha_queue.workflows.replay import StepMismatch
 from telha_queue.workflows.steps import Step
@@ -49,7 +50,8 @@ class OwnSteps:
         for request in requests:
             if not request.is_unordered:
                 name, own = request.call.name, by_caller[request.call.caller]
-                if name in abandoned_names or any(each.name == name for each in own):
+                is_abandoned = name in abandoned_names and request.call.caller != MAIN_ID  # that id never shifts
+                if (is_abandoned or any(each.name == name for each in own)) and name not in self._journal.shared_names:
                     continue
                 for each in own:
                     self._skip(each, for_new_step=True)
