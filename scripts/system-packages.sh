@@ -222,6 +222,7 @@ for name in "${@:2}"; do
         wine) has wine || missing+=(wine wine64) ;;
         mingw) need x86_64-w64-mingw32-g++-posix g++-mingw-w64-x86-64-posix ;;
         llvm-nm) need llvm-nm llvm ;;
+        tclsh) need tclsh tcl ;;
         qemu-aarch64) need qemu-aarch64 qemu-user ;;
         postgresql) need_postgresql ;;
         pgbouncer) PATH=$PATH:/usr/sbin need pgbouncer pgbouncer ;;

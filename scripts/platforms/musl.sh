@@ -8,6 +8,7 @@ target=(--python-version=3.13 "--platform="{linux,musllinux_1_1,musllinux_1_2}_x
 musl_python() (
     unpack_source musl 1.2.5
     unpack_source zlib 1:1.3.dfsg+really1.3.1
+    unpack_source sqlite3 3.46.1
     unpack_source python3.13 3.13.5
     prefix=$1
     build() {
@@ -18,6 +19,7 @@ musl_python() (
     build musl --syslibdir="$prefix/lib" --disable-static
     CC=$prefix/bin/musl-gcc
     build zlib --static
+    CFLAGS="-O0 -fPIC" build sqlite3 --disable-shared --disable-tcl --disable-readline
     cp /usr/include/x86_64-linux-gnu/ffi*.h "$prefix/include"
     cp /usr/lib/x86_64-linux-gnu/libffi_pic.a "$prefix/lib/libffi.a" # it calls nothing that musl lacks
     # Taking OpenSSL from psycopg's wheel saves minutes of compilation.
@@ -36,7 +38,7 @@ musl_python() (
         OPT="-DNDEBUG -DOPENSSL_NO_COMP -DTHREAD_STACK_SIZE=0x100000"
 )
 
-scripts/system-packages.sh none cmake libffi-dev libssl-dev
+scripts/system-packages.sh none cmake libffi-dev libssl-dev tclsh
 export TELHA_CACHE_DIR=$cache/musl TELHA_BUILD=build/musl TELHA_ROCKSDB=bundled
 export TELHA_CXXFLAGS="-Wno-sign-conversion -mcrc32" # Zig disables CRC32 even in functions that target SSE 4.2
 export CMAKE_PREFIX_PATH=$cache/musl/compression
