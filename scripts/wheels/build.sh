@@ -43,6 +43,7 @@ emulated_environment() {
     printf '#!/bin/bash\nexec %q -L %q -0 "$0" %q "$@"\n' \
         "$(command -v qemu-aarch64)" "$sysroot" "$python.elf" >"$python"
     chmod +x "$python"
+    [ ! -f "${python}t" ] || ln -sf "$python" "${python}t" # a free-threaded Python has a second executable
 }
 
 cached "$toolchain" conda_environment "${packages[@]}"
