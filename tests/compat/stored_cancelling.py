@@ -1,7 +1,7 @@
 """Record a step with `cancelling`: `python -m tests.compat.stored_cancelling`.
 
-Release 0.8.0 wrote `stored/format_1_cancelling`. Never regenerate it, or change these steps. Its workflow has died of a
-step's error, which has cancelled another task. That task has stored its status.
+Commit bbfe49bf wrote `stored/format_1_cancelling`. Never regenerate it, or change these steps. Its workflow has died of
+a step's error, which has cancelled another task. That task has stored its status.
 """
 
 import asyncio

@@ -205,9 +205,12 @@ def test_stored_primary_key_is_compared(app, order_id):
 
 
 @pytest.mark.parametrize("app", ["format_1_cancelling"], indirect=True)
-def test_retry_need_not_repeat_the_stored_call_of_a_cancelled_task(app):
+def test_retry_names_the_stored_step_of_a_cancelled_task_and_can_go_on_from_it(app):
     handle = stored_cancelling.declare(app, is_fixed=True).handle(app.queue.list(ACME, kinds="publish")[0].job_id)
     handle.retry()
+    run_due(app.queue, app.tasks)
+    assert "from_step=2," in handle.record().last_error
+    handle.retry(from_step=2)
     run_due(app.queue, app.tasks)
     assert handle.result(0) == "published"
 

@@ -125,6 +125,17 @@ class TestHooks:
 
         assert observed(queue, clock, body) == [["a"] * 20 + ["b"] * 20] * 2
 
+    @pytest.mark.parametrize("has_expired_first", [False, True])
+    def test_call_soon_makes_an_event_of_a_timeout_that_has_expired_on_entry(self, queue, clock, has_expired_first):
+        async def body(flow, is_replay):
+            try:
+                async with asyncio.timeout(-1 if has_expired_first != is_replay else 3600):
+                    return await flow.step("fetch", asyncio.Event().wait if has_expired_first else int)
+            except TimeoutError:
+                return await flow.step("fall back", str, "late")
+
+        assert observed(queue, clock, body) == ["late" if has_expired_first else 0] * 2
+
     @pytest.mark.parametrize("timer", ["call_later", "call_at", "time"])
     def test_stored_timer_fires_without_waiting(self, queue, clock, timer):
         calls = Calls()

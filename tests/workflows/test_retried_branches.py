@@ -68,18 +68,16 @@ def test_later_call_does_not_receive_the_value_of_an_omitted_one(after_failure, 
     assert "StepMismatch" in record.last_error
 
 
-@pytest.mark.parametrize("after_failure", PLACES[1:], indirect=True)  # the main task can omit no step
-def test_later_call_receives_its_own_value_after_an_equal_one_is_omitted(after_failure, clock):
-    account = Account()
+def test_workflow_does_not_complete_without_a_step_that_the_failure_has_caused(after_failure, clock):
+    calls = Calls()
 
     async def body(flow, is_retry):
         if not is_retry:
-            await flow.step("read", account.call, "read")
-        await flow.step("deposit", account.call, "deposit")
-        return await flow.step("read", account.call, "read")
+            await asyncio.gather(flow.step("refund", calls, "refund"))
 
-    finish(run := after_failure(body), clock)
-    assert (run.result(), account.balance) == (1, 1)
+    record = finish(after_failure(body), clock)
+    assert (record.state, calls) == (JobState.DEAD, ["refund"])
+    assert "stored step 2 ('refund')" in record.last_error
 
 
 def test_step_with_another_argument_does_not_run_again(after_failure, clock):
@@ -108,7 +106,7 @@ def test_declared_change_keeps_the_value_unless_the_retried_step_may_have_caused
         assert run.result() == 100
 
 
-@pytest.mark.parametrize("after_failure", PLACES[1:], indirect=True)  # the main task is matched by position
+@pytest.mark.parametrize("after_failure", PLACES[1:], indirect=True)  # the main task shares no work with others
 def test_declared_change_gives_no_item_of_a_loop_the_value_of_another(after_failure, clock):
     received = []
 
@@ -148,33 +146,75 @@ def test_step_does_not_run_again_in_a_task_whose_id_has_shifted(after_failure, c
     assert (finish(after_failure(body), clock).state, calls) == (JobState.DEAD, [2])
 
 
+async def in_group(check, work):
+    async with asyncio.TaskGroup() as group:
+        group.create_task(check)
+        group.create_task(work)
+
+
+async def cancelled_in_finally(check, work):
+    working = asyncio.create_task(work)
+    try:
+        await asyncio.create_task(check)
+        await working
+    finally:
+        working.cancel()
+        await asyncio.wait([working])
+
+
+async def cancelled_before_reading(check, work):
+    tasks = [*map(asyncio.create_task, (check, work))]
+    _, pending = await asyncio.wait(tasks, return_when=asyncio.FIRST_EXCEPTION)
+    for each in pending:
+        each.cancel()
+    await asyncio.wait(tasks)
+    tasks[0].result()
+
+
+@pytest.mark.parametrize("run_both", [in_group, cancelled_in_finally, cancelled_before_reading])
 @pytest.mark.parametrize("is_shielded", [False, True])
-@pytest.mark.parametrize("clean_up", ["same argument", "other argument"])
-def test_branch_that_the_error_had_cancelled_goes_on(queue, clock, clean_up, is_shielded):
-    calls, runs = Calls(check=[Flaky()]), []
+def test_clean_up_in_a_task_that_an_error_has_cancelled_handles_that_error(queue, clock, run_both, is_shielded):
+    calls = Calls(check=[Flaky()])
 
     async def flow_function(flow):
-        runs.append(None)
+        has_checked = asyncio.Event()
+
+        async def check():
+            await flow.step("check", calls, "check")
+            has_checked.set()
 
         async def work():
-            status = "cancelled"
             try:
-                await asyncio.wait([check])
-                await pass_turns(10)
+                await has_checked.wait()
                 await flow.step("work", calls, "work")
-                status = "done" if clean_up == "other argument" else status
             finally:
-                step = flow.step("status", calls, status)
-                await (asyncio.shield(step) if is_shielded else step)
+                step = flow.step("count", calls.count, "work")
+                counts.append(await (asyncio.shield(step) if is_shielded else step))
 
-        async with asyncio.TaskGroup() as group:
-            check = group.create_task(flow.step("check", calls, "check"))
-            group.create_task(work())
-        await flow.sleep("pause", 1)
+        counts = []
+        await run_both(check(), work())
+        return counts
 
-    record = finish(Run(queue, flow_function), clock)
-    assert (record.state, len(runs)) == (JobState.COMPLETED, 3), record.last_error
-    assert calls == ["check", "cancelled", "check", "work"] + ["done"] * (clean_up == "other argument")
+    record = (run := Run(queue, flow_function)).run()
+    assert (record.state, calls) == (JobState.DEAD, ["check"])
+    assert "retry from step 1" in record.last_error
+    retry_from(queue, ACME, run.job_id, 1)
+    assert run.result() == [1]
+
+
+def test_task_that_ignores_its_cancellation_does_not_handle_the_error(queue, clock):
+    calls = Calls(check=[Flaky()])
+
+    async def flow_function(flow):
+        async def work():
+            with suppress(asyncio.CancelledError):
+                await asyncio.gather(flow.step("book", calls, "book"), asyncio.sleep(0.05))  # sleep: outlasts "check"
+            await flow.step("log", calls, "log")
+
+        await in_group(flow.step("check", calls, "check"), work())
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert sorted(calls) == ["book", "check", "check", "log"]
 
 
 @pytest.mark.parametrize(("items", "failing"), [("abcd", "bc"), ("abcdef", "ae")])
@@ -200,12 +240,32 @@ def test_pool_that_starts_a_task_for_each_item_gives_none_the_value_of_another(q
         await asyncio.gather(work(), work())
         return [task.result() for task in tasks]
 
-    record = finish(Run(queue, flow_function), clock)
+    finish(Run(queue, flow_function), clock)
     assert values <= set(zip(items, items, strict=True))
-    assert (record.state, sorted(calls)) == (JobState.COMPLETED, sorted(items + items.upper() + failing))
+    assert all(calls.count(each) == 1 for each in calls if each not in failing)
 
 
-def test_main_task_may_use_the_name_of_a_step_that_a_branch_no_longer_calls(queue, clock):
+def test_pool_keeps_its_stored_steps_and_repeats_the_failed_one(queue, clock):
+    calls = Calls(b=[Flaky()])
+
+    async def flow_function(flow):
+        rest = [*"abcdef"]
+
+        async def work():
+            while rest:
+                item = await flow.step("fetch", calls, rest.pop(0))
+                await flow.step("save", calls, item.upper())
+
+        for error in filter(None, await asyncio.gather(work(), work(), work(), return_exceptions=True)):
+            raise error
+        await flow.sleep("pause", 1)
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert sorted(calls) == [*"ABCDEFabbcdef"]
+
+
+@pytest.mark.parametrize("refunds_in_new_task", [False, True])
+def test_no_step_begins_after_a_task_has_ended_without_its_stored_call(queue, clock, refunds_in_new_task):
     calls = Calls(check=[Flaky()])
 
     async def flow_function(flow):
@@ -217,18 +277,20 @@ def test_main_task_may_use_the_name_of_a_step_that_a_branch_no_longer_calls(queu
         async def monitor():
             await asyncio.wait([checking])
             if not checked:
-                await flow.step("notify", calls, "incomplete")
+                refund = flow.step("refund", calls, "refund")
+                await (asyncio.create_task(refund) if refunds_in_new_task else refund)
 
         checking = asyncio.create_task(check())
         await asyncio.create_task(monitor())
         await checking
-        await flow.step("notify", calls, "finished")
+        await flow.step("ship", calls, "ship")
 
     record = finish(Run(queue, flow_function), clock)
-    assert (record.state, calls) == (JobState.COMPLETED, ["check", "incomplete", "check", "finished"])
+    assert (record.state, calls) == (JobState.DEAD, ["check", "refund", "check"])
+    assert "stored step 2 ('refund')" in record.last_error
 
 
-def pipeline(calls, slots, summary=None):
+def pipeline(calls, slots, *, closes):
     """Return a workflow whose producers share some slots, and whose consumer takes their items from a queue.
 
     In the first run, "a" fails before the others begin, and "c" overtakes "b" if there is a slot for it.
@@ -238,10 +300,6 @@ def pipeline(calls, slots, summary=None):
     async def fetch(item):
         await pass_turns(500 if item == "b" else 0)
         return calls(item)
-
-    def close():
-        calls("close")
-        return summary
 
     async def flow_function(flow):
         runs.append(None)
@@ -257,7 +315,8 @@ def pipeline(calls, slots, summary=None):
             while item := await items.get():
                 await flow.step("parse", calls, f"parse {item}")
                 await flow.step("save", calls, f"save {item}")
-            await flow.step("close", close)
+            if closes:
+                await flow.step("close", calls, "close")
 
         consumer = asyncio.create_task(consume())
         producers = [asyncio.create_task(produce(item)) for item in "abc"]
@@ -270,34 +329,25 @@ def pipeline(calls, slots, summary=None):
     return flow_function
 
 
-def test_consumer_may_receive_its_stored_items_in_another_order(queue, clock):
-    """In the retry, "a" has one of the slots, so "b" comes before "c"."""
+def test_consumer_receives_the_retried_item_after_its_stored_ones(queue, clock):
     calls = Calls(a=[Flaky()])
-    record = finish(Run(queue, pipeline(calls, 2)), clock)
+    record = finish(Run(queue, pipeline(calls, 3, closes=False)), clock)
     assert record.state is JobState.COMPLETED, record.last_error
     assert [each for each in calls if "save" in each] == ["save c", "save b", "save a"]
-    assert len(calls) == 11
 
 
-def test_consumer_may_add_a_round_before_its_stored_last_step(queue, clock):
+@pytest.mark.parametrize(
+    ("slots", "closes", "first_repeated"),
+    [(1, False, "parse"), (2, False, "parse"), (3, True, "close")],
+    ids=["retried item first", "stored items in another order", "round before the last step"],
+)
+def test_consumer_whose_calls_change_halts_until_its_steps_may_run_again(queue, clock, slots, closes, first_repeated):
     calls = Calls(a=[Flaky()])
-    record = finish(Run(queue, pipeline(calls, 3)), clock)
-    assert record.state is JobState.COMPLETED, record.last_error
-    assert calls[-4:] == ["close", "a", "parse a", "save a"]
-
-
-def test_consumer_that_has_added_a_round_does_not_receive_the_stored_summary(queue, clock):
-    record = finish(Run(queue, pipeline(Calls(a=[Flaky()]), 3, summary="two items")), clock)
-    assert record.state is JobState.DEAD
-    assert "'close' does not match" in record.last_error
-
-
-def test_new_item_before_the_stored_ones_halts_until_those_may_run_again(queue, clock):
-    calls = Calls(a=[Flaky()])
-    record = finish(run := Run(queue, pipeline(calls, 1)), clock)
-    number = next(step.number for step in run.steps if step.name == "parse")
-    assert (record.state, calls[-1]) == (JobState.DEAD, "a")
-    assert f"from_step={number}" in record.last_error
+    record = finish(run := Run(queue, pipeline(calls, slots, closes=closes)), clock)
+    number = next(step.number for step in run.steps if step.name == first_repeated)
+    assert (record.state, [each for each in calls if "save" in each][2:]) == (JobState.DEAD, [])
+    assert f"from_step={number}," in record.last_error
     retry_from(queue, ACME, run.job_id, number)
     assert finish(run, clock).state is JobState.COMPLETED
     assert "save a" in calls
+    assert (calls[-1] == "close") == closes

@@ -273,10 +273,10 @@ def test_steps_within_a_timeout_do_not_give_it_unlimited_attempts(queue, clock, 
             await flow.step("submit", int)
 
         async def poll():
-            for number in range(len(runs)):
+            for number in range(2 * len(runs)):
+                if number == 2 * len(runs) - 1:  # each run stores one step before the timeout, and one after it
+                    await has_timed_out.wait()
                 await flow.step("check", int, number)
-            await has_timed_out.wait()
-            await flow.step("close", lambda: None)  # a value would be stale after the retry's further checks
 
         polling = None if poller == "same task" else asyncio.create_task(poll())
         try:

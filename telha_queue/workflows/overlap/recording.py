@@ -70,13 +70,7 @@ class RecordingReplay(StretchReplay):
 
     def _in_order(self, step: Step, call: FlowCall, events: tuple[int, ...], **fields: Any) -> Step:
         if self.is_in_stretch and step.type != "restart":
-            fields.update(
-                overlaps=True,
-                caller=call.caller,
-                alike=call.is_alike,
-                spared=call.is_spared,
-                cancelling=call.cancelling,
-            )
+            fields.update(overlaps=True, caller=call.caller, alike=call.is_alike, spared=call.is_spared)
         return step._replace(events=events, **fields)
 
     def _take_events(self, room: int) -> tuple[int, ...]:

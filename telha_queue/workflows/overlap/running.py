@@ -72,11 +72,6 @@ class Running:
             self._replay.on_received(step)
             self._deliver_step(request, step)
 
-    async def deliver_changed(self, request: Request, step: Step) -> None:
-        """Like `deliver_stored`, for a step with another input. Halts unless the call may have it."""
-        self._replay.check_changed_input(request.call, step)
-        await self.deliver_stored(request, step)
-
     def _deliver_step(self, request: Request, step: Step) -> None:
         request.call.stored = step
         self._waiting.deliver(request, step)

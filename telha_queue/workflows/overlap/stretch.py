@@ -190,7 +190,8 @@ class StretchReplay(Replay):
             return False
         if any(each.caller == MAIN_ID for each in self.journal.steps()):
             return False
-        if call.digest is not None and not self._ahead and self.expected is not None:
+        left = self.expected
+        if call.digest is not None and not self._ahead and left is not None and not self._must_be_repeated(left):
             return False  # those steps may belong to tasks that have yet to start
         with self.halting():
             self._end_stretch(f"reached {call.name!r}")
@@ -201,9 +202,11 @@ class StretchReplay(Replay):
             if not (self.raised or self.new_events):
                 raise self._open_step_mismatch(action)
             self._skip_open_step()
-        is_expected = self.raised or self.journal.has_gap  # an error has changed the path
-        if (left := next(self.journal.steps(), None)) is not None and not is_expected:
-            self._report(f"no call has taken the overlapping step {left.number} ({left.name!r})")
+        if (left := next(self.journal.steps(), None)) is not None and not self.raised:  # an error changes the path
+            if self._must_be_repeated(left):
+                raise self.not_repeated(left)
+            if not self.journal.has_gap:
+                self._report(f"no call has taken the overlapping step {left.number} ({left.name!r})")
         self.journal.clear()
         self._interruptions.clear()
         self.raised.clear()
@@ -216,6 +219,20 @@ class StretchReplay(Replay):
         return StepMismatch(
             f"the workflow reached {call.name!r}, but its stored step {step.number} is {step.type} {step.name!r}, "
             f"which no task has called as before; {call.remedies.mismatch}{hint}"
+        )
+
+    def _must_be_repeated(self, step: Step) -> bool:
+        """Whether the run must not go on without the call of a stored step; see `own_steps`."""
+        return self.journal.has_gap and step.caller != 0 and not self.has_unordered_branches
+
+    def not_repeated(self, step: Step) -> StepMismatch:
+        """Return the error for a retry that omits or changes a call which came after the gap."""
+        first = self.expected or step
+        return StepMismatch(
+            f"stored step {step.number} ({step.name!r}) ran after another step had failed, and may depend on that "
+            f"failure: in the retry, its task has ended, or has called another step or other arguments first. Once the "
+            f"job is dead, retry it with from_step={first.number}, which repeats that step and all later ones. If the "
+            f"order of a branch's calls does not matter, declare the workflow with unordered_branches=True instead"
         )
 
     def _skip_open_step(self) -> None:
