@@ -290,6 +290,44 @@ def test_no_step_begins_after_a_task_has_ended_without_its_stored_call(queue, cl
     assert "stored step 2 ('refund')" in record.last_error
 
 
+@pytest.mark.parametrize("cleans_up", [False, True])
+def test_step_that_the_failing_run_has_stored_may_lose_its_race(queue, clock, cleans_up):
+    calls = Calls(check=[Flaky()])
+
+    async def ask(mirror):
+        await pass_turns(100 if mirror == "near" else 200)
+        return calls(mirror)
+
+    async def flow_function(flow):
+        async def fetch(mirror):
+            try:
+                return await flow.step("ask", ask, mirror)
+            except asyncio.CancelledError:
+                if cleans_up:
+                    await flow.step("close", str, mirror)
+                raise
+
+        async def race():
+            await asyncio.wait([check])
+            tasks = [asyncio.create_task(fetch(each)) for each in ("near", "far")]
+            done, pending = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+            pending.pop().cancel()
+            await asyncio.wait(tasks)
+            return done.pop().result()
+
+        check = asyncio.create_task(flow.step("check", calls, "check"))
+        racing = asyncio.create_task(race())
+        await asyncio.wait([check])
+        await flow.step("log", int)
+        await check
+        winner = await racing
+        await flow.sleep("pause", 1)
+        return winner
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), calls) == ("near", ["check", "near", "far", "check"])
+
+
 def pipeline(calls, slots, *, closes):
     """Return a workflow whose producers share some slots, and whose consumer takes their items from a queue.
 

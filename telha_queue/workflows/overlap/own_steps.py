@@ -20,7 +20,8 @@ def abandoned_step(journal: Journal, requests: Iterable[Request]) -> Step | None
     That step has depended on the failure, and so may anything else that the workflow has done since.
     """
     calling = {each.call.caller for each in requests if not each.is_unordered}
-    return next((each for each in journal.steps() if each.caller in calling or each.caller in journal.ended), None)
+    steps = journal.owed_steps()
+    return next((each for each in steps if each.caller in calling or each.caller in journal.ended), None)
 
 
 def doubtful_step(journal: Journal, call: FlowCall, tasks: Container[int]) -> Step | None:

@@ -206,6 +206,7 @@ class Running:
                 self.cancelled.add(request)
                 request.function_task.cancel()
         if request.call.step is None:
+            self._replay.journal.cancelled.add(request.call.key)
             request.interruption = self._replay.take_interruption(request.call, self._waiting.last_fired)
         else:
             self.interrupted.append(request)

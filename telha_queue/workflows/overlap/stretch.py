@@ -190,8 +190,7 @@ class StretchReplay(Replay):
             return False
         if any(each.caller == MAIN_ID for each in self.journal.steps()):
             return False
-        left = self.expected
-        if call.digest is not None and not self._ahead and left is not None and not self._must_be_repeated(left):
+        if call.digest is not None and not self._ahead and self.expected is not None and self._owed_step() is None:
             return False  # those steps may belong to tasks that have yet to start
         with self.halting():
             self._end_stretch(f"reached {call.name!r}")
@@ -202,11 +201,11 @@ class StretchReplay(Replay):
             if not (self.raised or self.new_events):
                 raise self._open_step_mismatch(action)
             self._skip_open_step()
-        if (left := next(self.journal.steps(), None)) is not None and not self.raised:  # an error changes the path
-            if self._must_be_repeated(left):
-                raise self.not_repeated(left)
-            if not self.journal.has_gap:
-                self._report(f"no call has taken the overlapping step {left.number} ({left.name!r})")
+        if not self.raised and (owed := self._owed_step()) is not None:
+            raise self.not_repeated(owed)
+        is_expected = self.raised or self.journal.has_gap  # an error has changed the path
+        if (left := next(self.journal.steps(), None)) is not None and not is_expected:
+            self._report(f"no call has taken the overlapping step {left.number} ({left.name!r})")
         self.journal.clear()
         self._interruptions.clear()
         self.raised.clear()
@@ -221,9 +220,10 @@ class StretchReplay(Replay):
             f"which no task has called as before; {call.remedies.mismatch}{hint}"
         )
 
-    def _must_be_repeated(self, step: Step) -> bool:
-        """Whether the run must not go on without the call of a stored step; see `own_steps`."""
-        return self.journal.has_gap and step.caller != 0 and not self.has_unordered_branches
+    def _owed_step(self) -> Step | None:
+        """Return a step without whose call a retry must not go on; see `own_steps`."""
+        is_checked = self.journal.has_gap and not self.has_unordered_branches
+        return next(self.journal.owed_steps(), None) if is_checked else None
 
     def not_repeated(self, step: Step) -> StepMismatch:
         """Return the error for a retry that omits or changes a call which came after the gap."""
