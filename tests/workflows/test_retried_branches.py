@@ -1,11 +1,12 @@
 """A retry cannot repeat the order that followed its failed step, and must still not guess a value or repeat a step."""
 
 import asyncio
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 
 import pytest
 
-from telha_queue import JobState
+from telha_queue import App, JobState
+from telha_queue.errors import JobFailed
 from telha_queue.workflows import retry_from
 from tests.workflows.asyncio_programs import Flaky
 from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns
@@ -78,6 +79,23 @@ def test_workflow_does_not_complete_without_a_step_that_the_failure_has_caused(a
     record = finish(after_failure(body), clock)
     assert (record.state, calls) == (JobState.DEAD, ["refund"])
     assert "stored step 2 ('refund')" in record.last_error
+
+
+@pytest.mark.parametrize("is_in_branch", [False, True])
+def test_unordered_branches_lets_only_a_branch_omit_its_stored_call(is_in_branch):
+    calls, app = Calls(check=[Flaky()]), App("unused")
+
+    @app.workflow(unordered_branches=True)
+    async def order(flow):
+        await asyncio.wait([check := asyncio.create_task(flow.step("check", calls, "check"))])
+        if calls == ["check"]:
+            refund = flow.step("refund", calls, "refund")
+            await (asyncio.create_task(refund) if is_in_branch else refund)
+        await check
+
+    with app.testing(), nullcontext() if is_in_branch else pytest.raises(JobFailed, match="from_step=2"):
+        order.enqueue().result(86_400)
+    assert calls == ["check", "refund", "check"]
 
 
 def test_step_with_another_argument_does_not_run_again(after_failure, clock):
@@ -294,11 +312,14 @@ def test_no_step_begins_after_a_task_has_ended_without_its_stored_call(queue, cl
 def test_step_that_the_failing_run_has_stored_may_lose_its_race(queue, clock, cleans_up):
     calls = Calls(check=[Flaky()])
 
-    async def ask(mirror):
-        await pass_turns(100 if mirror == "near" else 200)
-        return calls(mirror)
-
     async def flow_function(flow):
+        is_failing = asyncio.Event()
+
+        async def ask(mirror):
+            await is_failing.wait()
+            await pass_turns(0 if mirror == "near" else 10)
+            return calls(mirror)
+
         async def fetch(mirror):
             try:
                 return await flow.step("ask", ask, mirror)
@@ -319,6 +340,7 @@ def test_step_that_the_failing_run_has_stored_may_lose_its_race(queue, clock, cl
         racing = asyncio.create_task(race())
         await asyncio.wait([check])
         await flow.step("log", int)
+        is_failing.set()
         await check
         winner = await racing
         await flow.sleep("pause", 1)

@@ -17,7 +17,7 @@ from telha_queue.workflows.steps import Step
 def abandoned_step(journal: Journal, requests: Iterable[Request]) -> Step | None:
     """After a gap, return the first step whose task has ended without it, or is making a new call instead.
 
-    That step has depended on the failure, and so may anything else that the workflow has done since.
+    That step may depend on the failure, and so may anything else that the workflow has done since.
     """
     calling = {each.call.caller for each in requests if not each.is_unordered}
     steps = journal.owed_steps()

@@ -49,7 +49,7 @@ class StretchReplay(Replay):
         self.is_in_stretch = False
         self.has_overlapped = False
         """Whether two calls of the stretch have been in progress together."""
-        self.journal = Journal()
+        self.journal = Journal(has_unordered_branches=unordered_branches)
         self.open_step: Step | None = None
         """The step that was waiting in a stretch when the last run ended, until a call takes it."""
         self.new_events: list[int] = []
@@ -190,7 +190,8 @@ class StretchReplay(Replay):
             return False
         if any(each.caller == MAIN_ID for each in self.journal.steps()):
             return False
-        if call.digest is not None and not self._ahead and self.expected is not None and self._owed_step() is None:
+        has_steps_left = not self._ahead and self.expected is not None
+        if call.digest is not None and has_steps_left and not any(self.journal.owed_steps()):
             return False  # those steps may belong to tasks that have yet to start
         with self.halting():
             self._end_stretch(f"reached {call.name!r}")
@@ -201,7 +202,7 @@ class StretchReplay(Replay):
             if not (self.raised or self.new_events):
                 raise self._open_step_mismatch(action)
             self._skip_open_step()
-        if not self.raised and (owed := self._owed_step()) is not None:
+        if not self.raised and (owed := next(self.journal.owed_steps(), None)) is not None:
             raise self.not_repeated(owed)
         is_expected = self.raised or self.journal.has_gap  # an error has changed the path
         if (left := next(self.journal.steps(), None)) is not None and not is_expected:
@@ -220,19 +221,14 @@ class StretchReplay(Replay):
             f"which no task has called as before; {call.remedies.mismatch}{hint}"
         )
 
-    def _owed_step(self) -> Step | None:
-        """Return a step without whose call a retry must not go on; see `own_steps`."""
-        is_checked = self.journal.has_gap and not self.has_unordered_branches
-        return next(self.journal.owed_steps(), None) if is_checked else None
-
     def not_repeated(self, step: Step) -> StepMismatch:
         """Return the error for a retry that omits or changes a call which came after the gap."""
         first = self.expected or step
         return StepMismatch(
             f"stored step {step.number} ({step.name!r}) ran after another step had failed, and may depend on that "
-            f"failure: in the retry, its task has ended, or has called another step or other arguments first. Once the "
-            f"job is dead, retry it with from_step={first.number}, which repeats that step and all later ones. If the "
-            f"order of a branch's calls does not matter, declare the workflow with unordered_branches=True instead"
+            f"failure: in the retry, its task has omitted the call, or has made another call first. Once the job is "
+            f"dead, retry it with from_step={first.number}, or from an earlier step if that has been undone. "
+            f"That step and all later ones then run again"
         )
 
     def _skip_open_step(self) -> None:
