@@ -69,6 +69,51 @@ def test_later_call_does_not_receive_the_value_of_an_omitted_one(after_failure, 
     assert "StepMismatch" in record.last_error
 
 
+async def directly(step):
+    return await step
+
+
+async def in_a_task(step):
+    return await asyncio.create_task(step)
+
+
+async def gathered(step):
+    return (await asyncio.gather(step))[0]
+
+
+@pytest.mark.parametrize("call_read", [directly, in_a_task, gathered, asyncio.shield])
+@pytest.mark.parametrize("call_deposit", [directly, in_a_task, gathered, asyncio.shield])
+def test_helper_task_does_not_hide_that_a_value_is_out_of_date(after_failure, clock, call_read, call_deposit):
+    account, balances = Account(), []
+
+    async def body(flow, is_retry):
+        async def deposit():
+            await flow.step("deposit", account.call, "deposit")
+
+        if is_retry:
+            await call_deposit(deposit())
+        balances.append(await call_read(flow.step("read", account.call, "read")))
+
+    record = finish(after_failure(body), clock)
+    assert (record.state, balances) == (JobState.DEAD, [0])
+    assert "stored step 2 ('read')" in record.last_error
+
+
+@pytest.mark.parametrize("after_failure", PLACES[:2], indirect=True)
+def test_call_that_has_timed_out_does_not_exempt_an_equal_one(after_failure, clock):
+    calls = Calls()
+
+    async def body(flow, is_retry):
+        with suppress(TimeoutError):
+            async with asyncio.timeout(0.01):
+                await flow.step("read", asyncio.Event().wait)
+        if is_retry:
+            await flow.step("deposit", calls, "deposit")
+        await flow.step("read", int)
+
+    assert (finish(after_failure(body), clock).state, calls) == (JobState.DEAD, [])
+
+
 def test_workflow_does_not_complete_without_a_step_that_the_failure_has_caused(after_failure, clock):
     calls = Calls()
 

@@ -342,3 +342,74 @@ def test_withdrawn_gather_keeps_its_children_beside_a_timeout(queue, clock):
     run.retry()
     assert finish(run, clock).state is JobState.COMPLETED
     assert sorted(calls) == ["a", "b", "b", "last", "last"]
+
+
+@pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for])
+def test_stored_timeout_does_not_expire_while_its_task_waits_for_the_retried_step(queue, clock, wrap):
+    calls = Calls(a=[LookupError()])
+
+    async def flow_function(flow):
+        lock, is_first_run = asyncio.Lock(), not calls
+
+        async def fetch(item):
+            async with lock:
+                await flow.step("fetch", calls, item)
+
+        async def fetch_and_enrich():
+            await fetch("b")
+            await flow.step("enrich", asyncio.Event().wait)
+
+        async def enrich_or_skip():
+            try:
+                await wrap(fetch_and_enrich(), 0.5 if is_first_run else 3600)
+            except TimeoutError:
+                await flow.step("skip", calls, "skip")
+
+        await asyncio.wait(tasks := [asyncio.create_task(fetch("a")), asyncio.create_task(enrich_or_skip())])
+        return [each.result() for each in tasks]
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert calls == ["a", "b", "skip", "a"]
+
+
+def test_task_that_times_out_while_it_waits_for_the_retried_step_gets_its_full_time_again(queue, clock):
+    calls, runs = Calls(a=[LookupError()]), []
+
+    async def flow_function(flow):
+        runs.append(None)
+        lock = asyncio.Lock()
+
+        async def fetch(item):
+            if len(runs) == 2:
+                await asyncio.wait(tasks[1:])
+            calls(item)
+
+        async def process(item):
+            async with lock:
+                await flow.step("fetch", fetch, item)
+            await flow.step("save", calls, item.upper())
+
+        coroutines = process("a"), with_timeout(process("b"), 0.01 if len(runs) == 2 else 3600)
+        await asyncio.wait(tasks := [*map(asyncio.create_task, coroutines)])
+        return [each.result() for each in tasks]
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, calls) == (JobState.COMPLETED, [*"abBaA"]), record.last_error
+
+
+@pytest.mark.parametrize("branches", [1, 3])
+def test_no_step_begins_under_a_timeout_that_has_expired(queue, branches):
+    calls = Calls()
+
+    async def send(item):
+        calls(item)
+
+    async def flow_function(flow):
+        async def branch(item):
+            await flow.step("prepare", int, item)
+            await with_timeout(flow.step("send", send, item), -1)
+
+        errors = await asyncio.gather(*map(branch, range(branches)), return_exceptions=True)
+        return [type(each).__name__ for each in errors]
+
+    assert (Run(queue, flow_function).result(), calls) == (["TimeoutError"] * branches, [])

@@ -24,6 +24,11 @@ def abandoned_step(journal: Journal, requests: Iterable[Request]) -> Step | None
     return next((each for each in steps if each.caller in calling or each.caller in journal.ended), None)
 
 
+def is_outdated(step: Step, request: Request) -> bool:
+    """Whether a call now follows from a later step. That detects a change among the tasks that help one another."""
+    return step.caller != 0 and step.number < request.follows and not request.is_unordered
+
+
 def doubtful_step(journal: Journal, call: FlowCall, tasks: Container[int]) -> Step | None:
     """After a stall, return the first step whose work a call could repeat, because no other task will take it."""
     for step in journal.steps():

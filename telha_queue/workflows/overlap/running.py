@@ -103,6 +103,8 @@ class Running:
             return
         if call.digest is None or request.task.cancelling() or self.interrupted or len([*self._waiting]) > 1:
             return
+        if self._waiting.ready:  # a timeout around the call may have expired
+            return
         self.end_turn()
         with suppress(Suspended):  # `Turns` raises it in the call
             self._begin_step(request)
@@ -184,7 +186,7 @@ class Running:
 
     def stop_sparing(self, branch: Branch) -> None:
         """Interrupt the spared calls under a timeout that has expired. It cannot cancel them a second time itself."""
-        for request in [each for each in self._waiting if each.call.is_spared and each.branch.descends_from(branch)]:
+        for request in [each for each in self._waiting if each.call.is_spared and each.branch.descends_from(branch.id)]:
             request.is_overdue = True
             if not _apply_cancellations(request.task):
                 request.task.cancel()
@@ -206,8 +208,9 @@ class Running:
                 self.cancelled.add(request)
                 request.function_task.cancel()
         if request.call.step is None:
-            self._replay.journal.cancelled.add(request.call.key)
             request.interruption = self._replay.take_interruption(request.call, self._waiting.last_fired)
+            if request.interruption is None:
+                self._replay.journal.on_cancelled(request.call.key, request.call.caller)
         else:
             self.interrupted.append(request)
             if self.is_after_event:
