@@ -100,12 +100,13 @@ def test_helper_task_does_not_hide_that_a_value_is_out_of_date(after_failure, cl
 
 
 @pytest.mark.parametrize("after_failure", PLACES[:2], indirect=True)
-def test_call_that_has_timed_out_does_not_exempt_an_equal_one(after_failure, clock):
+@pytest.mark.parametrize("has_begun", [False, True])
+def test_call_that_has_timed_out_does_not_exempt_an_equal_one(after_failure, clock, has_begun):
     calls = Calls()
 
     async def body(flow, is_retry):
         with suppress(TimeoutError):
-            async with asyncio.timeout(0.01):
+            async with asyncio.timeout(0.01 if has_begun else 0):
                 await flow.step("read", asyncio.Event().wait)
         if is_retry:
             await flow.step("deposit", calls, "deposit")
@@ -338,6 +339,8 @@ def test_no_step_begins_after_a_task_has_ended_without_its_stored_call(queue, cl
             checked.append(await flow.step("check", calls, "check"))
 
         async def monitor():
+            with suppress(ValueError):  # an error that it has caught is no excuse
+                await flow.step("optional", int, "no number")
             await asyncio.wait([checking])
             if not checked:
                 refund = flow.step("refund", calls, "refund")
@@ -350,7 +353,7 @@ def test_no_step_begins_after_a_task_has_ended_without_its_stored_call(queue, cl
 
     record = finish(Run(queue, flow_function), clock)
     assert (record.state, calls) == (JobState.DEAD, ["check", "refund", "check"])
-    assert "stored step 2 ('refund')" in record.last_error
+    assert "('refund') ran after" in record.last_error
 
 
 @pytest.mark.parametrize("cleans_up", [False, True])

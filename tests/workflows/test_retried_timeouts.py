@@ -1,6 +1,7 @@
 """A timeout that interrupts no step is repeated by a retry unless the workflow has handled it."""
 
 import asyncio
+from contextlib import suppress
 
 import anyio
 import pytest
@@ -344,9 +345,15 @@ def test_withdrawn_gather_keeps_its_children_beside_a_timeout(queue, clock):
     assert sorted(calls) == ["a", "b", "b", "last", "last"]
 
 
-@pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for])
-def test_stored_timeout_does_not_expire_while_its_task_waits_for_the_retried_step(queue, clock, wrap):
+@pytest.mark.parametrize(
+    ("wrap", "overlaps"), [(with_timeout, False), (with_timeout, True), (with_anyio, False), (asyncio.wait_for, False)]
+)
+def test_stored_timeout_does_not_expire_while_its_task_waits_for_the_retried_step(queue, clock, wrap, overlaps):
     calls = Calls(a=[LookupError()])
+
+    async def enrich():
+        calls("enrich")
+        await asyncio.Event().wait()
 
     async def flow_function(flow):
         lock, is_first_run = asyncio.Lock(), not calls
@@ -355,9 +362,17 @@ def test_stored_timeout_does_not_expire_while_its_task_waits_for_the_retried_ste
             async with lock:
                 await flow.step("fetch", calls, item)
 
+        async def enrich_later():
+            if is_first_run:  # a running step would delay the error
+                await asyncio.wait(tasks[:1])
+            await flow.step("enrich", enrich)
+
         async def fetch_and_enrich():
-            await fetch("b")
-            await flow.step("enrich", asyncio.Event().wait)
+            if overlaps:
+                await asyncio.gather(fetch("b"), enrich_later())
+            else:
+                await fetch("b")
+                await flow.step("enrich", enrich)
 
         async def enrich_or_skip():
             try:
@@ -369,7 +384,7 @@ def test_stored_timeout_does_not_expire_while_its_task_waits_for_the_retried_ste
         return [each.result() for each in tasks]
 
     assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
-    assert calls == ["a", "b", "skip", "a"]
+    assert sorted(calls) == ["a", "a", "b", "enrich", "skip"]
 
 
 def test_task_that_times_out_while_it_waits_for_the_retried_step_gets_its_full_time_again(queue, clock):
@@ -413,3 +428,18 @@ def test_no_step_begins_under_a_timeout_that_has_expired(queue, branches):
         return [type(each).__name__ for each in errors]
 
     assert (Run(queue, flow_function).result(), calls) == (["TimeoutError"] * branches, [])
+
+
+@pytest.mark.parametrize("poll", [lambda job: asyncio.wait([job], timeout=0), asyncio.shield])
+def test_tasks_that_poll_without_waiting_do_not_keep_a_step_from_beginning(queue, poll):
+    async def flow_function(flow):
+        async def watch():
+            while not job.done():
+                with suppress(TimeoutError):
+                    await with_timeout(poll(job), 0)
+
+        job = asyncio.create_task(flow.step("work", int, "7"))
+        await asyncio.gather(watch(), watch(), watch())
+        return await job
+
+    assert Run(queue, flow_function).result() == 7

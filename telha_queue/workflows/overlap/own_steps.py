@@ -25,8 +25,9 @@ def abandoned_step(journal: Journal, requests: Iterable[Request]) -> Step | None
 
 
 def is_outdated(step: Step, request: Request) -> bool:
-    """Whether a call now follows from a later step. That detects a change among the tasks that help one another."""
-    return step.caller != 0 and step.number < request.follows and not request.is_unordered
+    """Whether a call now follows from a step of a later run, as when a helper task has run that for its creator."""
+    number, lease = request.follows
+    return step.caller != 0 and step.number < number and step.lease != lease and not request.is_unordered
 
 
 def doubtful_step(journal: Journal, call: FlowCall, tasks: Container[int]) -> Step | None:

@@ -103,7 +103,7 @@ class Running:
             return
         if call.digest is None or request.task.cancelling() or self.interrupted or len([*self._waiting]) > 1:
             return
-        if self._waiting.ready:  # a timeout around the call may have expired
+        if request.expired is not None:
             return
         self.end_turn()
         with suppress(Suspended):  # `Turns` raises it in the call

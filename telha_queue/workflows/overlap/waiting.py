@@ -65,6 +65,12 @@ class Waiting:
             branch = branch.parent
         return branch is not None
 
+    def expired_around(self, branch: Branch | None) -> Event | None:
+        """Return a timeout of a branch, or of one that it descends from, that has expired on entry and not fired."""
+        while branch is not None and branch.expired not in self.ready:
+            branch = branch.parent
+        return None if branch is None else branch.expired
+
     def forget(self, event: Event) -> None:
         """Remove an event, if it is present."""
         self.events.pop(event.key, None)
