@@ -72,7 +72,8 @@ def has_text(job: JobRecord, wanted: Collection[str], get: Callable[[Scope, UUID
         task, arguments, _ = _contents(get(job.scope, job.job_id), loads_payload=True)
     except (JobNotFound, CorruptRecord):  # purged since it was listed, or unreadable like a corrupt row
         return False
-    return _contains(arguments, wanted) or (task is not None and _contains(task.id, wanted))
+    parts = arguments, clipped(arguments, _SHOWN_ARGUMENT_CHARS), "" if task is None else task.id
+    return any(_contains(part, wanted) for part in parts if part)
 
 
 def search_forms(text: str) -> set[str]:

@@ -12,6 +12,7 @@ from hypothesis import HealthCheck, assume, given, settings
 from hypothesis import strategies as st
 
 from telha_queue import JobState, Queue, Scope
+from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.engines.memory.engine import MemoryEngine
 from telha_queue.errors import InvalidArgument
 from telha_queue.facade.framework_tasks import STARTED
@@ -61,6 +62,12 @@ def test_search_finds_whatever_a_row_displays(client: DashboardClient, queue: Qu
 @given(st.text() | st.text("\\'\"n\n\u200d\u0628 "))
 def test_text_folds_like_its_escaped_form(text: str) -> None:
     assert folded(text) == folded(printable(text)) == re.sub(" +", " ", "".join(map(folded, text)))
+
+
+def test_search_finds_the_shortened_arguments_of_a_separately_stored_payload(client: DashboardClient, queue: Queue):
+    job = queue.enqueue(Scope.named("acme"), "mail", b"x" * (MAX_INLINE_BYTES + 1))
+    [shown] = (piece for piece in displayed(client, job) if piece.endswith("…"))
+    assert queue.search(JobFilter(text=shown)).jobs
 
 
 def test_row_shows_arguments_as_text(client: DashboardClient, queue: Queue, monkeypatch: pytest.MonkeyPatch) -> None:
