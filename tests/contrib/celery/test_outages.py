@@ -8,6 +8,7 @@ from contextvars import copy_context
 from itertools import count
 from types import SimpleNamespace
 
+import celery
 import pytest
 from celery import chord, states
 from celery.app.task import Context
@@ -267,6 +268,8 @@ def test_warm_shutdown_waits_for_the_queue(app, service, broker, gate):
     [("prefork", signal.SIGTERM, 0.1), ("prefork", signal.SIGQUIT, 3600), ("threads", signal.SIGQUIT, 3600)],
 )
 def test_shutdown_ends_although_the_outage_lasts(app, service, broker, gate, pool, how, shutdown_secs):
+    if how is signal.SIGQUIT and celery.VERSION < (5, 6):
+        pytest.skip("this Celery announces a cold shutdown only after its pool has stopped")
     wait_and_end.delay(gate.getsockname(), "return")
     with (
         hasty_worker(broker, f"--pool={pool}", "--concurrency=1", shutdown_secs=shutdown_secs) as (worker, waits),

@@ -253,6 +253,7 @@ def test_runs_whose_threads_change_their_order_replay_without_a_stall(queue, mon
 def test_runs_with_an_mcp_session_replay_without_a_stall(queue, monkeypatch, tmp_path, kind):
     monkeypatch.setattr("telha_queue.workflows.overlap.stored.STALL_SECS", 3600)
     effects, ledger = [], tmp_path / "ledger"
+    pytest.importorskip("fastmcp")  # in the workflow, that would fail the job
 
     async def workflow(flow, _is_replay):
         run = runner(kind, calling(["a b", "c"], effects), mcp_toolset(ledger))
