@@ -443,3 +443,30 @@ def test_tasks_that_poll_without_waiting_do_not_keep_a_step_from_beginning(queue
         return await job
 
     assert Run(queue, flow_function).result() == 7
+
+
+@pytest.mark.parametrize("is_retry_slow", [False, True])
+def test_retried_step_runs_within_a_stored_deadline_that_every_run_sees_alike(queue, clock, monkeypatch, is_retry_slow):
+    monkeypatch.setattr(stored, "STALL_SECS", 0.02 if is_retry_slow else 3600)
+    calls, counts = Calls(a=[LookupError()]), []
+
+    async def fetch(item):
+        await asyncio.sleep(0.7 if is_retry_slow and item in calls else 0)  # sleep: outlasts the deadline
+        calls(item)
+
+    async def flow_function(flow):
+        lock = asyncio.Lock()
+
+        async def process(item):
+            async with lock:
+                await flow.step("fetch", fetch, item)
+
+        tasks = [asyncio.create_task(each) for each in (process("a"), process("b"), asyncio.Event().wait())]
+        _, pending = await asyncio.wait(tasks, timeout=0.5)
+        tasks[2].cancel()
+        counts.append(await flow.step("report", int, len(pending)))
+        tasks[0].result()
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, calls, set(counts)) == (JobState.COMPLETED, [*"aba"], {1}), record.last_error

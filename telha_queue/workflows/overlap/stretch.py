@@ -112,6 +112,10 @@ class StretchReplay(Replay):
         steps = (each for each in self.journal.steps(call.key) if each.caller in (call.caller, 0) or not each.alike)
         return (step := next(steps, None)) is not None and (step.spared if step.caller else is_unwinding)
 
+    def will_be_interrupted(self, call: FlowCall) -> bool:
+        """Whether a stored event has interrupted the step of a call, which therefore must not begin again."""
+        return bool(self._interruptions.get((call.key, call.caller)))
+
     def take_interruption(self, call: FlowCall, event: int) -> Interrupted | None:
         """Return the error of a call that has been cancelled, if an event did that in the run that stored it."""
         if not (interruptions := self._interruptions.get((call.key, call.caller))):
