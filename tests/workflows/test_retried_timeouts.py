@@ -345,9 +345,8 @@ def test_withdrawn_gather_keeps_its_children_beside_a_timeout(queue, clock):
     assert sorted(calls) == ["a", "b", "b", "last", "last"]
 
 
-@pytest.mark.parametrize(
-    ("wrap", "overlaps"), [(with_timeout, False), (with_timeout, True), (with_anyio, False), (asyncio.wait_for, False)]
-)
+@pytest.mark.parametrize("wrap", [with_timeout, with_anyio])
+@pytest.mark.parametrize("overlaps", [False, True])
 def test_stored_timeout_does_not_expire_while_its_task_waits_for_the_retried_step(queue, clock, wrap, overlaps):
     calls = Calls(a=[LookupError()])
 
@@ -368,11 +367,9 @@ def test_stored_timeout_does_not_expire_while_its_task_waits_for_the_retried_ste
             await flow.step("enrich", enrich)
 
         async def fetch_and_enrich():
-            if overlaps:
-                await asyncio.gather(fetch("b"), enrich_later())
-            else:
-                await fetch("b")
-                await flow.step("enrich", enrich)
+            enriching = asyncio.create_task(enrich_later()) if overlaps else flow.step("enrich", enrich)
+            await fetch("b")
+            await enriching
 
         async def enrich_or_skip():
             try:
@@ -445,28 +442,54 @@ def test_tasks_that_poll_without_waiting_do_not_keep_a_step_from_beginning(queue
     assert Run(queue, flow_function).result() == 7
 
 
-@pytest.mark.parametrize("is_retry_slow", [False, True])
-def test_retried_step_runs_within_a_stored_deadline_that_every_run_sees_alike(queue, clock, monkeypatch, is_retry_slow):
-    monkeypatch.setattr(stored, "STALL_SECS", 0.02 if is_retry_slow else 3600)
-    calls, counts = Calls(a=[LookupError()]), []
-
-    async def fetch(item):
-        await asyncio.sleep(0.7 if is_retry_slow and item in calls else 0)  # sleep: outlasts the deadline
-        calls(item)
+def test_loop_that_reports_progress_replays_after_a_slow_retry(queue, clock):
+    calls, reports = Calls(a=[LookupError()]), []
 
     async def flow_function(flow):
-        lock = asyncio.Lock()
+        lock, has_reported, is_retry = asyncio.Lock(), asyncio.Event(), bool(calls)
+
+        async def fetch(item):
+            if is_retry:
+                await has_reported.wait()
+            calls(item)
+
+        async def report():
+            reports.append(None)
+            has_reported.set()
 
         async def process(item):
             async with lock:
                 await flow.step("fetch", fetch, item)
 
-        tasks = [asyncio.create_task(each) for each in (process("a"), process("b"), asyncio.Event().wait())]
-        _, pending = await asyncio.wait(tasks, timeout=0.5)
-        tasks[2].cancel()
-        counts.append(await flow.step("report", int, len(pending)))
+        tasks = [asyncio.create_task(process(item)) for item in "ab"]
+        await asyncio.wait([*tasks, asyncio.Future()], timeout=0.2)
+        await flow.step("report", report)
+        while (await asyncio.wait(tasks, timeout=0.01))[1]:
+            await flow.step("report", report)
         tasks[0].result()
         await flow.sleep("pause", 1)
 
     record = finish(Run(queue, flow_function), clock)
-    assert (record.state, calls, set(counts)) == (JobState.COMPLETED, [*"aba"], {1}), record.last_error
+    assert (record.state, calls) == (JobState.COMPLETED, [*"aba"]), record.last_error
+    assert len(reports) > 1
+
+
+def test_replay_does_not_wait_for_a_deadline_that_the_retry_has_stored_anew(queue, clock):
+    calls, runs = Calls(a=[LookupError()]), []
+
+    async def flow_function(flow):
+        runs.append(None)
+
+        async def straggle():
+            await asyncio.wait([failing])
+            await flow.step("slow", asyncio.Event().wait)
+
+        failing, straggler = asyncio.create_task(flow.step("fetch", calls, "a")), asyncio.create_task(straggle())
+        await asyncio.wait([failing, straggler], timeout=0.2 if len(runs) < 3 else 3600)
+        straggler.cancel()
+        await flow.step("log", calls, "log")
+        await failing
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, calls) == (JobState.COMPLETED, ["a", "log", "a"]), record.last_error

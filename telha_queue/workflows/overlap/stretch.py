@@ -130,9 +130,11 @@ class StretchReplay(Replay):
                 self._events_read_of = step
                 if step.overlaps and self._history.is_deleted(step.number - 1):
                     self.journal.add_gap()
-                apply = self.journal.withdraw if withdraws_timers(step) else self.journal.add
                 for event in step.events:
-                    apply(event)
+                    if withdraws_timers(step):
+                        self.journal.withdraw(event)
+                    else:
+                        self.journal.add(event, step.lease)
             if not step.overlaps:
                 return
             self._history.pop()  # `History` has read past them
@@ -144,7 +146,7 @@ class StretchReplay(Replay):
             if step.ended_at is None:
                 self.open_step, self._history.has_open_row = step, False  # another step's write must not delete it
             elif not step.is_marker:
-                self.journal.add(key_of(step), step)
+                self.journal.add(key_of(step), step.lease, step)
             elif step.type == "step":
                 self._interruptions.setdefault((key_of(step), step.caller), deque()).append(step)
             elif step.name == BEFORE_GAP:
