@@ -345,43 +345,36 @@ def test_withdrawn_gather_keeps_its_children_beside_a_timeout(queue, clock):
     assert sorted(calls) == ["a", "b", "b", "last", "last"]
 
 
-@pytest.mark.parametrize("wrap", [with_timeout, with_anyio])
-@pytest.mark.parametrize("overlaps", [False, True])
-def test_stored_timeout_does_not_expire_while_its_task_waits_for_the_retried_step(queue, clock, wrap, overlaps):
+@pytest.mark.usefixtures("short_stall")
+@pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for])
+def test_retry_stops_if_a_stored_timeout_keeps_a_task_from_its_stored_call(queue, clock, wrap):
     calls = Calls(a=[LookupError()])
 
-    async def enrich():
-        calls("enrich")
-        await asyncio.Event().wait()
-
     async def flow_function(flow):
-        lock, is_first_run = asyncio.Lock(), not calls
+        lock = asyncio.Lock()
 
         async def fetch(item):
             async with lock:
                 await flow.step("fetch", calls, item)
 
-        async def enrich_later():
-            if is_first_run:  # a running step would delay the error
-                await asyncio.wait(tasks[:1])
-            await flow.step("enrich", enrich)
-
         async def fetch_and_enrich():
-            enriching = asyncio.create_task(enrich_later()) if overlaps else flow.step("enrich", enrich)
             await fetch("b")
-            await enriching
+            await flow.step("enrich", asyncio.Event().wait)
 
         async def enrich_or_skip():
             try:
-                await wrap(fetch_and_enrich(), 0.5 if is_first_run else 3600)
+                await wrap(fetch_and_enrich(), 0.3)
             except TimeoutError:
                 await flow.step("skip", calls, "skip")
 
         await asyncio.wait(tasks := [asyncio.create_task(fetch("a")), asyncio.create_task(enrich_or_skip())])
         return [each.result() for each in tasks]
 
-    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
-    assert sorted(calls) == ["a", "a", "b", "enrich", "skip"]
+    record = finish(run := Run(queue, flow_function), clock)
+    assert (record.state, calls.count("b"), calls.count("skip")) == (JobState.DEAD, 1, 1)
+    assert "from_step=2," in record.last_error
+    retry_from(queue, ACME, run.job_id, 2)
+    assert finish(run, clock).state is JobState.COMPLETED
 
 
 def test_task_that_times_out_while_it_waits_for_the_retried_step_gets_its_full_time_again(queue, clock):

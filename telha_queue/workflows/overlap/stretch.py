@@ -112,10 +112,6 @@ class StretchReplay(Replay):
         steps = (each for each in self.journal.steps(call.key) if each.caller in (call.caller, 0) or not each.alike)
         return (step := next(steps, None)) is not None and (step.spared if step.caller else is_unwinding)
 
-    def will_be_interrupted(self, call: FlowCall) -> bool:
-        """Whether a stored event has interrupted the step of a call, which therefore must not begin again."""
-        return bool(self._interruptions.get((call.key, call.caller)))
-
     def take_interruption(self, call: FlowCall, event: int) -> Interrupted | None:
         """Return the error of a call that has been cancelled, if an event did that in the run that stored it."""
         if not (interruptions := self._interruptions.get((call.key, call.caller))):
@@ -130,11 +126,9 @@ class StretchReplay(Replay):
                 self._events_read_of = step
                 if step.overlaps and self._history.is_deleted(step.number - 1):
                     self.journal.add_gap()
+                apply = self.journal.withdraw if withdraws_timers(step) else self.journal.add
                 for event in step.events:
-                    if withdraws_timers(step):
-                        self.journal.withdraw(event)
-                    else:
-                        self.journal.add(event, step.lease)
+                    apply(event)
             if not step.overlaps:
                 return
             self._history.pop()  # `History` has read past them
@@ -146,7 +140,7 @@ class StretchReplay(Replay):
             if step.ended_at is None:
                 self.open_step, self._history.has_open_row = step, False  # another step's write must not delete it
             elif not step.is_marker:
-                self.journal.add(key_of(step), step.lease, step)
+                self.journal.add(key_of(step), step)
             elif step.type == "step":
                 self._interruptions.setdefault((key_of(step), step.caller), deque()).append(step)
             elif step.name == BEFORE_GAP:
