@@ -17,6 +17,7 @@ import pytest
 from telha_queue import App
 from telha_queue.engines.postgres import clock, database
 from telha_queue.engines.postgres.notifications import READY, Notifications
+from telha_queue.engines.postgres.single_insert import BegunInsert
 from telha_queue.errors import BacklogFull, ServerUnreachable, TooBusy
 from telha_queue.facade import combining
 from tests.polling import TIMEOUT_SECS, run_ready_tasks, wait_until
@@ -120,6 +121,7 @@ def test_lone_calls_need_neither_the_general_path_nor_a_thread(producer):
     with (
         patch.object(producer.engine, "_commit", side_effect=AssertionError),
         patch.object(producer.combiner._thread, "submit", side_effect=AssertionError),
+        patch.object(BegunInsert, "is_worth_polling", True),  # otherwise a reply that comes in parts goes to the thread
     ):
         for text, options in ("a", {}), (LARGE, {}), ("b", {"delay_secs": 60}), ("c", {"group": "eu"}):
             ticket = ready.ticket
