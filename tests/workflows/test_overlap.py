@@ -378,7 +378,7 @@ def test_own_step_does_not_handle_an_error_that_no_task_has_read(queue, clock, h
 
     record = finish(run := Run(queue, flow_function), clock)
     assert tools.count("charge") == 1
-    assert "StepMismatch" in record.last_error if has_changed_input else run.result() == ["bad"]
+    assert "('charge') ran after another" in record.last_error if has_changed_input else run.result() == ["bad"]
 
 
 @pytest.mark.parametrize("has_later_task", [False, True])

@@ -304,7 +304,9 @@ def test_pool_that_starts_a_task_for_each_item_gives_none_the_value_of_another(q
         await asyncio.gather(work(), work())
         return [task.result() for task in tasks]
 
-    finish(Run(queue, flow_function), clock)
+    record = finish(Run(queue, flow_function), clock)
+    assert record.state is JobState.DEAD
+    assert "ran after another step had failed" in record.last_error
     assert values <= set(zip(items, items, strict=True))
     assert all(calls.count(each) == 1 for each in calls if each not in failing)
 

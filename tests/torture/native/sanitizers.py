@@ -81,11 +81,11 @@ def run_fuzz(request: Request) -> Result:
     for name, case in json.loads(GOLDEN.read_text()).items():
         (corpus / name).write_bytes(bytes.fromhex(case["key"] + case["value"]))
     limits = [f"-runs={request.cycles}", f"-max_total_time={FUZZ_SECS[request.scale]}", "-max_len=4096"]
-    # libFuzzer compares its limit with the peak size of the process, which it inherits from a large test process.
-    limits += ["-rss_limit_mb=0", "-malloc_limit_mb=2048"]
     seed = f"-seed={request.seed % 2**31 or 1}"
     options = ["-print_final_stats=1", "-timeout=10", f"-artifact_prefix={request.keep or request.folder}/"]
-    args = [str(program), *limits, seed, *options, str(corpus)]
+    # libFuzzer limits its peak size, which a direct child would inherit from a large test process.
+    in_new_process = ["sh", "-c", '"$@"; exit $?', "sh"]
+    args = [*in_new_process, str(program), *limits, seed, *options, str(corpus)]
     process = subprocess.run(
         args, capture_output=True, text=True, errors="replace", timeout=2 * TIMEOUT_SECS, check=False
     )
