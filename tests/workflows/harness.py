@@ -41,6 +41,14 @@ async def pass_turns(count):
         await asyncio.sleep(0)  # sleep: takes no time
 
 
+async def until_ended(*tasks):
+    """Like `asyncio.wait`, without receiving the tasks' errors, as when a task waits for their lock."""
+    for each in tasks:
+        has_ended = asyncio.Event()
+        each.add_done_callback(lambda _, event=has_ended: event.set())
+        await has_ended.wait()
+
+
 class Run:
     """One enqueued workflow. Assign `function` to deploy other code."""
 

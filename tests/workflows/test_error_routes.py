@@ -9,6 +9,7 @@ import pytest
 from telha_queue import App
 from telha_queue.errors import JobFailed
 from telha_queue.worker import Permanent
+from tests.workflows.harness import until_ended
 
 pytestmark = pytest.mark.quick
 
@@ -34,7 +35,7 @@ async def finish(*awaitables):
 
 async def first_waiter(step, *, catches=False):
     async def sibling():
-        await asyncio.wait([payment])
+        await until_ended(payment)
         await step("next")
 
     payment = asyncio.create_task(returning_its_error(step("pay")) if catches else step("pay"))

@@ -23,7 +23,7 @@ from tests.output_events import surviving
 from tests.seed import SEED
 from tests.selection import scaled
 from tests.workflows.asyncio_programs import Flaky, PlainFlow, Program, generate
-from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns
+from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns, until_ended
 
 pytestmark = pytest.mark.quick
 
@@ -160,6 +160,46 @@ class TestHooks:
 
         assert observed(queue, clock, body) == ["fallback"] * 2
         assert calls == ["hang", "fallback"]
+
+    @pytest.mark.parametrize("cleans_up", [False, True])
+    def test_time_makes_a_stored_timeout_of_anyio_raise(self, queue, clock, cleans_up):
+        async def body(flow, is_replay):
+            try:
+                with anyio.fail_after(3600 if is_replay else 0.05):
+                    try:
+                        await flow.step("hang", asyncio.Event().wait)
+                    finally:
+                        if cleans_up:
+                            with anyio.CancelScope(shield=True):
+                                await flow.step("clean up", int)
+            except TimeoutError:
+                return await flow.step("fall back", str, "late")
+            return "in time"
+
+        assert observed(queue, clock, body) == ["late"] * 2
+
+    def test_new_timer_takes_its_own_time_after_a_stored_one_has_fired_early(self, queue, clock):
+        async def body(flow, is_replay):
+            with anyio.move_on_after(3600 if is_replay else 0.05):
+                try:
+                    await flow.step("hang", asyncio.Event().wait)
+                finally:
+                    with anyio.CancelScope(shield=True):
+                        await flow.step("clean up", int)
+                        await asyncio.sleep(0.001)  # sleep: is not stored, because the main task is alone
+            return is_replay
+
+        assert observed(queue, clock, body) == [False, True]
+
+    def test_remove_done_callback_tells_that_a_task_has_waited_for_an_error(self, queue, clock):
+        calls = Calls(check=[Flaky()])
+
+        async def flow_function(flow):
+            await asyncio.wait([check := asyncio.create_task(flow.step("check", calls, "check"))])
+            await flow.step("close", calls, "close")
+            await check
+
+        assert (finish(Run(queue, flow_function), clock).state, calls) == (JobState.DEAD, ["check", "close"])
 
     def test_run_in_executor_ends_in_the_stored_order(self, queue, clock):
         async def body(_flow, is_replay):
@@ -427,7 +467,7 @@ def test_retry_of_a_failed_step_keeps_the_order_of_the_others(queue, clock, gap,
             has_first.set()
 
         async def start_check():
-            await asyncio.wait([task := asyncio.create_task(flow.step("check", calls, "check"))])
+            await until_ended(task := asyncio.create_task(flow.step("check", calls, "check")))
             return task
 
         if gap == "before":
@@ -615,9 +655,9 @@ def test_retry_of_a_failed_step_keeps_the_events_before_it(queue, clock, failure
             async with asyncio.timeout(secs if failure == "timeout" else None):
                 return await flow.step("quote", quote)
 
-        await asyncio.wait([task := asyncio.create_task(timed())], timeout=20)
+        await asyncio.wait_for(until_ended(task := asyncio.create_task(timed())), 20)
         await flow.step("report", int)
-        return await task if task.done() else "the nap was repeated"
+        return await task
 
     finish(run := Run(queue, flow_function), clock)
     assert (run.result(), len(runs)) == ("live", 2)
@@ -671,7 +711,7 @@ def test_events_of_a_failed_step_make_no_output_final():
             return await flow.step("fetch", fetch, "a")
 
         async def with_fallback():
-            await asyncio.wait([first])
+            await until_ended(first)
             with suppress(Flaky):
                 await flow.step("fetch", fetch, "handled")
             return await flow.step("fetch", fetch, "b")
@@ -780,7 +820,7 @@ def test_timeout_that_is_not_caught_is_retried_with_its_full_time(queue, clock):
             async with asyncio.timeout(0.01 if len(runs) == 1 else 3600):
                 return await flow.step("quote", quote)
 
-        await asyncio.wait([task := asyncio.create_task(timed())])
+        await until_ended(task := asyncio.create_task(timed()))
         await flow.sleep("unrelated", 1)  # the run that fails has only replayed the timeout
         return await task
 

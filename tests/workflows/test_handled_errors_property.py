@@ -15,6 +15,7 @@ from telha_queue.errors import JobFailed
 from telha_queue.worker import Permanent
 from tests.seed import SEED
 from tests.selection import scaled
+from tests.workflows.harness import until_ended
 
 pytestmark = pytest.mark.quick
 
@@ -188,13 +189,17 @@ async def without_reading(tasks):
     await asyncio.wait(tasks)
 
 
+async def without_waiting_for_them(tasks):
+    await until_ended(*tasks)
+
+
 async def giving_up(tasks):
     for each in tasks:
         asyncio.shield(each).cancel()
-    await asyncio.wait(tasks)
+    await until_ended(*tasks)
 
 
-READERS = [gathered, in_turn, through_a_helper, shielded, after_their_end]
+READERS = [gathered, in_turn, through_a_helper, shielded, after_their_end, without_reading]
 
 
 @pytest.mark.parametrize("number", range(scaled(60)))
@@ -204,7 +209,7 @@ def test_in_a_graph_of_tasks_only_direct_and_indirect_readers_handle_an_error(nu
     nodes, receivers = {}, {0}
     for node in range(1, rng.randint(2, 8)):
         dependencies = rng.sample(range(node), min(node, rng.randint(1, 2)))
-        wait = rng.choice(rng.choice([READERS, [without_reading, giving_up]]))
+        wait = rng.choice(rng.choice([READERS, [without_waiting_for_them, giving_up]]))
         nodes[node] = wait, dependencies
         if wait in READERS and receivers.intersection(dependencies):
             receivers.add(node)

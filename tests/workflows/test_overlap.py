@@ -19,7 +19,7 @@ from telha_queue.worker import JSON, Permanent, Worker, task
 from telha_queue.workflows import retry_from, run_workflow_async
 from telha_queue.workflows.status import read_status
 from tests.polling import TIMEOUT_SECS, wait_until
-from tests.workflows.harness import ACME, Calls, Run, child, workflow_task
+from tests.workflows.harness import ACME, Calls, Run, child, until_ended, workflow_task
 
 
 class Tools(Calls):
@@ -372,7 +372,7 @@ def test_own_step_does_not_handle_an_error_that_no_task_has_read(queue, clock, h
     async def flow_function(flow):
         background = asyncio.create_task(tools.chain(flow, "bad"))
         await tools.chain(flow, "slow")
-        await asyncio.wait([background])
+        await until_ended(background)
         await flow.step("charge", lambda _: tools("charge"), next(inputs) * has_changed_input)
         return await background
 
@@ -517,7 +517,7 @@ def test_error_is_handled_by_any_task_that_reads_it_and_by_no_other(queue, error
 
     async def order(flow):
         payment, is_settled = asyncio.create_task(tools.chain(flow, "pay")), asyncio.Event()
-        first_awaiter = asyncio.create_task(asyncio.wait([payment]))
+        first_awaiter = asyncio.create_task(until_ended(payment))
         await (_until_done(payment) if is_late else asyncio.sleep(0))  # sleep: one turn
         error, *_ = await asyncio.gather(settle(flow, payment, is_settled), sibling(flow, is_settled), first_awaiter)
         if isinstance(error, Exception):

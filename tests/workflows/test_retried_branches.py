@@ -8,8 +8,9 @@ import pytest
 from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
 from telha_queue.workflows import retry_from
+from telha_queue.workflows.overlap import stored
 from tests.workflows.asyncio_programs import Flaky
-from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns
+from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns, until_ended
 
 pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("short_stall")]
 
@@ -29,7 +30,7 @@ def after_failure(request, queue):
 
             async def run_body():
                 if len(runs) == 1 or request.param == "branch after the retried step":
-                    await asyncio.wait([check])
+                    await until_ended(check)
                 return await body(flow, len(runs) > 1)
 
             value = await (run_body() if request.param == "main task" else asyncio.create_task(run_body()))
@@ -133,7 +134,7 @@ def test_unordered_branches_lets_only_a_branch_omit_its_stored_call(is_in_branch
 
     @app.workflow(unordered_branches=True)
     async def order(flow):
-        await asyncio.wait([check := asyncio.create_task(flow.step("check", calls, "check"))])
+        await until_ended(check := asyncio.create_task(flow.step("check", calls, "check")))
         if calls == ["check"]:
             refund = flow.step("refund", calls, "refund")
             await (asyncio.create_task(refund) if is_in_branch else refund)
@@ -170,7 +171,6 @@ def test_declared_change_keeps_the_value_unless_the_retried_step_may_have_caused
         assert run.result() == 100
 
 
-@pytest.mark.parametrize("after_failure", PLACES[1:], indirect=True)  # the main task shares no work with others
 def test_declared_change_gives_no_item_of_a_loop_the_value_of_another(after_failure, clock):
     received = []
 
@@ -299,7 +299,7 @@ def test_pool_that_starts_a_task_for_each_item_gives_none_the_value_of_another(q
         async def work():
             while rest:
                 tasks.append(task := asyncio.create_task(process(rest.pop(0))))
-                await asyncio.wait([task])
+                await until_ended(task)
 
         await asyncio.gather(work(), work())
         return [task.result() for task in tasks]
@@ -343,7 +343,7 @@ def test_no_step_begins_after_a_task_has_ended_without_its_stored_call(queue, cl
         async def monitor():
             with suppress(ValueError):  # an error that it has caught is no excuse
                 await flow.step("optional", int, "no number")
-            await asyncio.wait([checking])
+            await until_ended(checking)
             if not checked:
                 refund = flow.step("refund", calls, "refund")
                 await (asyncio.create_task(refund) if refunds_in_new_task else refund)
@@ -379,7 +379,7 @@ def test_step_that_the_failing_run_has_stored_may_lose_its_race(queue, clock, cl
                 raise
 
         async def race():
-            await asyncio.wait([check])
+            await until_ended(check)
             tasks = [asyncio.create_task(fetch(each)) for each in ("near", "far")]
             done, pending = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
             pending.pop().cancel()
@@ -388,7 +388,7 @@ def test_step_that_the_failing_run_has_stored_may_lose_its_race(queue, clock, cl
 
         check = asyncio.create_task(flow.step("check", calls, "check"))
         racing = asyncio.create_task(race())
-        await asyncio.wait([check])
+        await until_ended(check)
         await flow.step("log", int)
         is_failing.set()
         await check
@@ -417,7 +417,7 @@ def pipeline(calls, slots, *, closes):
 
         async def produce(item):
             if item != "a" and len(runs) == 1:
-                await asyncio.wait(producers[:1])
+                await until_ended(*producers[:1])
             async with limit:
                 items.put_nowait(await flow.step("fetch", fetch, item))
 
@@ -430,7 +430,7 @@ def pipeline(calls, slots, *, closes):
 
         consumer = asyncio.create_task(consume())
         producers = [asyncio.create_task(produce(item)) for item in "abc"]
-        await asyncio.wait(producers)
+        await until_ended(*producers)
         items.put_nowait(None)
         await consumer
         await producers[0]
@@ -461,3 +461,119 @@ def test_consumer_whose_calls_change_halts_until_its_steps_may_run_again(queue, 
     assert finish(run, clock).state is JobState.COMPLETED
     assert "save a" in calls
     assert (calls[-1] == "close") == closes
+
+
+def _batch(flow, calls):
+    return [asyncio.create_task(flow.step("fetch", calls, item)) for item in "abc"]
+
+
+@pytest.mark.parametrize("call", [directly, in_a_task, gathered])
+@pytest.mark.parametrize("reads_other_task", [False, True])
+def test_step_after_asyncio_wait_handles_the_errors_of_the_batch(queue, clock, call, reads_other_task):
+    calls = Calls(c=[Flaky()])
+
+    async def flow_function(flow):
+        other = asyncio.create_task(flow.step("other", int))
+        await asyncio.wait(tasks := _batch(flow, calls))
+        if reads_other_task:
+            await other
+        count = await call(flow.step("count", calls.__len__))
+        return count, [each.result() for each in tasks]
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, sorted(calls)) == (JobState.DEAD, [*"abc"])
+    assert "later steps have handled this error" in record.last_error
+
+
+@pytest.mark.parametrize("call", [directly, in_a_task])
+@pytest.mark.parametrize("return_when", [asyncio.ALL_COMPLETED, asyncio.FIRST_COMPLETED])
+def test_loop_over_the_results_of_asyncio_wait_handles_no_error_that_it_has_yet_to_read(
+    queue, clock, call, return_when
+):
+    calls = Calls(c=[Flaky()])
+
+    async def flow_function(flow):
+        pending = _batch(flow, calls)
+        await until_ended(*pending)
+        while pending:
+            done, pending = await asyncio.wait(pending, return_when=return_when)
+            for each in done:
+                await call(flow.step("index", calls, each.result().upper()))
+        await flow.sleep("pause", 1)
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert sorted(calls) == [*"ABCabcc"]
+
+
+@pytest.mark.parametrize("call", [directly, in_a_task])
+@pytest.mark.parametrize("slots", [1, 3])
+def test_step_after_the_join_of_a_queue_does_not_keep_a_value_that_omits_the_retried_item(queue, clock, call, slots):
+    calls, counts = Calls(a=[Flaky()]), []
+
+    async def flow_function(flow):
+        items, limit = asyncio.Queue(), asyncio.Semaphore(slots)
+
+        async def work():
+            try:
+                async with limit:
+                    await flow.step("fetch", calls, await items.get())
+            finally:
+                items.task_done()
+
+        for item in "abc":
+            items.put_nowait(item)
+        workers = [asyncio.create_task(work()) for _ in range(3)]
+        await items.join()
+        counts.append(await call(flow.step("count", calls.__len__)))
+        await asyncio.gather(*workers)
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, counts) == (JobState.DEAD, [3])
+    assert "('count') ran after" in record.last_error
+
+
+def test_creator_that_waits_for_a_slot_keeps_its_steps_if_all_slots_have_failed(queue, clock):
+    calls = Calls(a=[Flaky()], b=[Flaky()])
+
+    async def flow_function(flow):
+        slots, tasks = asyncio.Semaphore(2), []
+
+        async def fetch(item):
+            try:
+                await flow.step("fetch", calls, item)
+            finally:
+                slots.release()
+
+        for item in "abcde":
+            await slots.acquire()
+            tasks.append(asyncio.create_task(fetch(await flow.step("next", str, item))))
+        await until_ended(*tasks)
+        await asyncio.gather(*tasks)
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, sorted(calls)) == (JobState.COMPLETED, [*"aabbcde"]), record.last_error
+
+
+def test_retry_does_not_stop_while_a_retried_step_is_running(queue, clock):
+    """The second failure of "a" keeps "B" from beginning until "c" has ended, and "d" still waits for a slot."""
+    calls = Calls(a=[Flaky()] * 2, b=[Flaky()], c=[Flaky()])
+
+    async def fetch(item):
+        if "d" in calls:
+            await asyncio.sleep(10 * stored.STALL_SECS * (item == "c"))  # sleep: outlasts a stall
+        return calls(item)
+
+    async def flow_function(flow):
+        slots = asyncio.Semaphore(3)
+
+        async def process(item):
+            async with slots:
+                await flow.step("fetch", fetch, item)
+                await flow.step("save", calls, item.upper())
+
+        for error in filter(None, await asyncio.gather(*map(process, "abcd"), return_exceptions=True)):
+            raise error
+
+    record = finish(Run(queue, flow_function, max_attempts=3), clock)
+    assert (record.state, sorted(calls)) == (JobState.COMPLETED, [*"ABCDaaabbccd"]), record.last_error

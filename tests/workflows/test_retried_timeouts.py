@@ -10,7 +10,7 @@ from telha_queue import App, JobState
 from telha_queue.worker import JSON, Permanent, task
 from telha_queue.workflows.overlap import stored
 from telha_queue.workflows.steps import retry_from
-from tests.workflows.harness import ACME, Calls, Run, child, finish, pass_turns
+from tests.workflows.harness import ACME, Calls, Run, child, finish, pass_turns, until_ended
 
 pytestmark = pytest.mark.quick
 
@@ -347,34 +347,66 @@ def test_withdrawn_gather_keeps_its_children_beside_a_timeout(queue, clock):
 
 @pytest.mark.usefixtures("short_stall")
 @pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for])
-def test_retry_stops_if_a_stored_timeout_keeps_a_task_from_its_stored_call(queue, clock, wrap):
-    calls = Calls(a=[LookupError()])
+@pytest.mark.parametrize("failures", [1, 2])
+def test_stored_timeout_waits_for_a_task_behind_the_retried_step(queue, clock, wrap, failures):
+    calls = Calls(a=[LookupError()] * failures)
+
+    async def enrich():
+        calls("enrich")
+        await asyncio.Event().wait()
 
     async def flow_function(flow):
-        lock = asyncio.Lock()
+        lock, secs = asyncio.Lock(), 3600 if calls else 0.3
 
         async def fetch(item):
             async with lock:
                 await flow.step("fetch", calls, item)
+                await asyncio.sleep(0.001)  # sleep: a rate limit
+                await flow.step("save", calls, item.upper())
 
         async def fetch_and_enrich():
             await fetch("b")
-            await flow.step("enrich", asyncio.Event().wait)
+            await flow.step("enrich", enrich)
 
         async def enrich_or_skip():
             try:
-                await wrap(fetch_and_enrich(), 0.3)
+                await wrap(fetch_and_enrich(), secs)
             except TimeoutError:
                 await flow.step("skip", calls, "skip")
 
-        await asyncio.wait(tasks := [asyncio.create_task(fetch("a")), asyncio.create_task(enrich_or_skip())])
-        return [each.result() for each in tasks]
+        await read_in_turn([fetch("a"), enrich_or_skip()])
+        await flow.sleep("pause", 1)
 
-    record = finish(run := Run(queue, flow_function), clock)
-    assert (record.state, calls.count("b"), calls.count("skip")) == (JobState.DEAD, 1, 1)
-    assert "from_step=2," in record.last_error
-    retry_from(queue, ACME, run.job_id, 2)
-    assert finish(run, clock).state is JobState.COMPLETED
+    record = finish(Run(queue, flow_function), clock)
+    assert record.state is JobState.COMPLETED, record.last_error
+    assert calls == ["a", "b", "B", "enrich", "skip", *["a"] * failures, "A"]
+
+
+@pytest.mark.parametrize("failing", ["a", "ab"])
+def test_stored_deadline_counts_the_same_tasks_as_late(queue, clock, failing):
+    calls, counts = Calls(**{item: [LookupError()] for item in failing}), []
+
+    async def flow_function(flow):
+        lock, has_expired = asyncio.Lock(), asyncio.Event()
+
+        async def process(item):
+            async with lock:
+                await flow.step("fetch", calls, item)
+
+        async def straggle():
+            await has_expired.wait()
+            await flow.step("late", calls, "late")
+
+        tasks = [*map(asyncio.create_task, [*map(process, "abc"), straggle()])]
+        _, pending = await asyncio.wait(tasks, timeout=3600 if counts else 0.3)
+        counts.append(len(pending))
+        has_expired.set()
+        await tasks[-1]
+        await asyncio.gather(*tasks)
+        await flow.sleep("pause", 1)
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert (counts, calls) == ([1, 1, 1], [*"abc", "late", *failing])
 
 
 def test_task_that_times_out_while_it_waits_for_the_retried_step_gets_its_full_time_again(queue, clock):
@@ -455,9 +487,10 @@ def test_loop_that_reports_progress_replays_after_a_slow_retry(queue, clock):
                 await flow.step("fetch", fetch, item)
 
         tasks = [asyncio.create_task(process(item)) for item in "ab"]
-        await asyncio.wait([*tasks, asyncio.Future()], timeout=0.2)
+        await asyncio.sleep(0.2)  # sleep: a stored timer
         await flow.step("report", report)
-        while (await asyncio.wait(tasks, timeout=0.01))[1]:
+        while not all(each.done() for each in tasks):
+            await asyncio.sleep(0.01)  # sleep: polls
             await flow.step("report", report)
         tasks[0].result()
         await flow.sleep("pause", 1)
@@ -474,11 +507,11 @@ def test_replay_does_not_wait_for_a_deadline_that_the_retry_has_stored_anew(queu
         runs.append(None)
 
         async def straggle():
-            await asyncio.wait([failing])
+            await until_ended(failing)
             await flow.step("slow", asyncio.Event().wait)
 
         failing, straggler = asyncio.create_task(flow.step("fetch", calls, "a")), asyncio.create_task(straggle())
-        await asyncio.wait([failing, straggler], timeout=0.2 if len(runs) < 3 else 3600)
+        await asyncio.wait([straggler], timeout=0.2 if len(runs) < 3 else 3600)
         straggler.cancel()
         await flow.step("log", calls, "log")
         await failing

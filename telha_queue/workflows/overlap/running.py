@@ -209,8 +209,6 @@ class Running:
                 request.function_task.cancel()
         if request.call.step is None:
             request.interruption = self._replay.take_interruption(request.call, self._waiting.last_fired)
-            if request.interruption is None:
-                self._replay.journal.on_cancelled(request.call.key, request.call.caller)
         else:
             self.interrupted.append(request)
             if self.is_after_event:
@@ -241,6 +239,7 @@ class Running:
             waiting.fire(ready)
             return
         del waiting.ready[ready]
+        ready.call.is_spared |= self._branches.is_closed  # a retry must take the step even if it then loses a race
         try:
             step = await self.submit(Storing(replay, ready.call, ready.value, ready.context))
         except Suspended:

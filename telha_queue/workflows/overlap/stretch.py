@@ -104,6 +104,10 @@ class StretchReplay(Replay):
         """Whether a step is stored among the next overlapping steps, and no call has taken it."""
         return self.journal.has(identity) or any(identity_of(each) == identity for each in self._ahead.copy())
 
+    def has_outcome(self, call: FlowCall) -> bool:
+        """Whether the stretch has a step left for a call, or its interruption."""
+        return self.journal.has(call.key) or bool(self._interruptions.get((call.key, call.caller)))
+
     def was_spared(self, call: FlowCall, *, is_unwinding: bool) -> bool:
         """Whether the stored step of a call went on after its task was cancelled. Release 0.7.0 did not record it."""
         self.read_stretch()
