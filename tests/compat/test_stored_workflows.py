@@ -21,6 +21,7 @@ from tests.compat import (
     stored_clean_up,
     stored_deaths,
     stored_documents,
+    stored_early,
     stored_export,
     stored_gap,
     stored_order,
@@ -213,6 +214,16 @@ def test_retry_names_the_stored_step_of_a_cancelled_task_and_can_go_on_from_it(a
     handle.retry(from_step=2)
     run_due(app.queue, app.tasks)
     assert handle.result(0) == "published"
+
+
+@pytest.mark.parametrize("app", ["format_1_early"], indirect=True)
+def test_step_that_a_retry_has_run_early_passes_a_stored_deadline(app):
+    workflow = stored_early.declare(app, 3600, [AssertionError("a stored step has run again")])
+    handle = workflow.handle(app.queue.list(ACME, kinds="count_late")[0].job_id)
+    assert handle.steps()[2].events == (0,)
+    handle.signal("end", True)
+    run_due(app.queue, app.tasks)
+    assert handle.result(0) == 1
 
 
 @pytest.mark.parametrize("app", ["format_1_captures"], indirect=True)

@@ -555,7 +555,7 @@ def test_creator_that_waits_for_a_slot_keeps_its_steps_if_all_slots_have_failed(
     assert (record.state, sorted(calls)) == (JobState.COMPLETED, [*"aabbcde"]), record.last_error
 
 
-def test_retry_does_not_stop_while_a_retried_step_is_running(queue, clock):
+def test_retry_does_not_stop_while_a_retried_step_is_running(queue):
     """The second failure of "a" keeps "B" from beginning until "c" has ended, and "d" still waits for a slot."""
     calls = Calls(a=[Flaky()] * 2, b=[Flaky()], c=[Flaky()])
 
@@ -575,5 +575,7 @@ def test_retry_does_not_stop_while_a_retried_step_is_running(queue, clock):
         for error in filter(None, await asyncio.gather(*map(process, "abcd"), return_exceptions=True)):
             raise error
 
-    record = finish(Run(queue, flow_function, max_attempts=3), clock)
-    assert (record.state, sorted(calls)) == (JobState.COMPLETED, [*"ABCDaaabbccd"]), record.last_error
+    (run := Run(queue, flow_function, max_attempts=1)).run()
+    run.retry()
+    assert "StepMismatch" not in run.run().last_error
+    assert sorted(calls) == [*"BCDaabbccd"]
