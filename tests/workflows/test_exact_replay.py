@@ -136,7 +136,7 @@ class TestHooks:
 
         assert observed(queue, clock, body) == ["late" if has_expired_first else 0] * 2
 
-    @pytest.mark.parametrize("timer", ["call_later", "call_at", "time"])
+    @pytest.mark.parametrize("timer", ["call_later", "call_at", "anyio"])
     def test_stored_timer_fires_without_waiting(self, queue, clock, timer):
         calls = Calls()
 
@@ -161,37 +161,36 @@ class TestHooks:
         assert observed(queue, clock, body) == ["fallback"] * 2
         assert calls == ["hang", "fallback"]
 
-    @pytest.mark.parametrize("cleans_up", [False, True])
-    def test_time_makes_a_stored_timeout_of_anyio_raise(self, queue, clock, cleans_up):
+    @pytest.mark.parametrize("is_set_by_child", [False, True])
+    def test_stored_timeout_of_anyio_raises(self, queue, clock, is_set_by_child):
         async def body(flow, is_replay):
+            async def set_deadline():
+                scope.deadline = anyio.current_time() + (3600 if is_replay else 0.05)
+
             try:
-                with anyio.fail_after(3600 if is_replay else 0.05):
-                    try:
-                        await flow.step("hang", asyncio.Event().wait)
-                    finally:
-                        if cleans_up:
-                            with anyio.CancelScope(shield=True):
-                                await flow.step("clean up", int)
+                with anyio.fail_after(7200) as scope:
+                    await (asyncio.create_task(set_deadline()) if is_set_by_child else set_deadline())
+                    await flow.step("hang", asyncio.Event().wait)
             except TimeoutError:
                 return await flow.step("fall back", str, "late")
             return "in time"
 
         assert observed(queue, clock, body) == ["late"] * 2
 
-    def test_new_timer_takes_its_own_time_after_a_stored_one_has_fired_early(self, queue, clock):
-        async def body(flow, is_replay):
-            with anyio.move_on_after(3600 if is_replay else 0.05):
-                try:
-                    await flow.step("hang", asyncio.Event().wait)
-                finally:
-                    with anyio.CancelScope(shield=True):
-                        await flow.step("clean up", int)
-                        await asyncio.sleep(0.001)  # sleep: is not stored, because the main task is alone
-            return is_replay
+    def test_join_makes_a_retry_refuse_the_stored_step_after_it(self, queue, clock):
+        calls = Calls(check=[Flaky()])
 
-        assert observed(queue, clock, body) == [False, True]
+        async def flow_function(flow):
+            (items := asyncio.Queue()).put_nowait("check")
+            check = asyncio.create_task(flow.step("check", calls, "check"))
+            check.add_done_callback(lambda _: items.task_done())
+            await items.join()
+            await flow.step("count", calls.__len__)
+            await check
 
-    def test_remove_done_callback_tells_that_a_task_has_waited_for_an_error(self, queue, clock):
+        assert "('count') ran after" in finish(Run(queue, flow_function), clock).last_error
+
+    def test_done_reports_the_tasks_that_asyncio_wait_returns(self, queue, clock):
         calls = Calls(check=[Flaky()])
 
         async def flow_function(flow):

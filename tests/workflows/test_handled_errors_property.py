@@ -185,10 +185,6 @@ async def after_their_end(tasks):
     return await gathered(tasks)
 
 
-async def without_reading(tasks):
-    await asyncio.wait(tasks)
-
-
 async def without_waiting_for_them(tasks):
     await until_ended(*tasks)
 
@@ -199,19 +195,19 @@ async def giving_up(tasks):
     await until_ended(*tasks)
 
 
-READERS = [gathered, in_turn, through_a_helper, shielded, after_their_end, without_reading]
+RECEIVERS = [gathered, in_turn, through_a_helper, shielded, after_their_end, asyncio.wait]
 
 
 @pytest.mark.parametrize("number", range(scaled(60)))
-def test_in_a_graph_of_tasks_only_direct_and_indirect_readers_handle_an_error(number):
+def test_in_a_graph_of_tasks_only_direct_and_indirect_receivers_handle_an_error(number):
     rng = Random(f"{SEED} {number}")
     program, app = Program(rng), App("unused")
     nodes, receivers = {}, {0}
     for node in range(1, rng.randint(2, 8)):
         dependencies = rng.sample(range(node), min(node, rng.randint(1, 2)))
-        wait = rng.choice(rng.choice([READERS, [without_waiting_for_them, giving_up]]))
+        wait = rng.choice(rng.choice([RECEIVERS, [without_waiting_for_them, giving_up]]))
         nodes[node] = wait, dependencies
-        if wait in READERS and receivers.intersection(dependencies):
+        if wait in RECEIVERS and receivers.intersection(dependencies):
             receivers.add(node)
     with_step = {node for node in nodes if rng.random() < 0.4}
 

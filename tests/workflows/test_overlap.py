@@ -487,14 +487,8 @@ async def _awaited(tasks):
         return [error]
 
 
-async def _until_done(future):
-    """Wait without awaiting it."""
-    while not future.done():
-        await asyncio.sleep(0.001)  # sleep: polls, because an await would read it
-
-
 async def _polled(tasks):
-    await _until_done(tasks[0])
+    await until_ended(tasks[0])
     return [tasks[0].exception()]
 
 
@@ -518,7 +512,7 @@ def test_error_is_handled_by_any_task_that_reads_it_and_by_no_other(queue, error
     async def order(flow):
         payment, is_settled = asyncio.create_task(tools.chain(flow, "pay")), asyncio.Event()
         first_awaiter = asyncio.create_task(until_ended(payment))
-        await (_until_done(payment) if is_late else asyncio.sleep(0))  # sleep: one turn
+        await (until_ended(payment) if is_late else asyncio.sleep(0))  # sleep: one turn
         error, *_ = await asyncio.gather(settle(flow, payment, is_settled), sibling(flow, is_settled), first_awaiter)
         if isinstance(error, Exception):
             raise error
@@ -547,7 +541,7 @@ async def _caught_in_anyio_group(flow, tools, errors):
 
 async def _caught_and_awaited_later(flow, tools, errors):
     payment = asyncio.create_task(_caught(flow, tools, errors))
-    await asyncio.gather(tools.chain(flow, "slow"), _until_done(payment))
+    await asyncio.gather(tools.chain(flow, "slow"), until_ended(payment))
     await payment
 
 
@@ -577,7 +571,7 @@ def test_task_receives_the_error_of_one_that_it_has_gathered_without_awaiting(qu
 
     async def flow_function(flow):
         payment = start(tools.chain(flow, "pay"))
-        await asyncio.gather(tools.chain(flow, "slow"), _until_done(payment))
+        await asyncio.gather(tools.chain(flow, "slow"), until_ended(payment))
         await asyncio.gather(tools.chain(flow, "other"), tools.chain(flow, "more"))
         await payment
 

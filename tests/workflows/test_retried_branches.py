@@ -463,20 +463,27 @@ def test_consumer_whose_calls_change_halts_until_its_steps_may_run_again(queue, 
     assert (calls[-1] == "close") == closes
 
 
+async def polled(tasks):
+    while not all(each.done() for each in tasks):
+        await asyncio.sleep(0.001)  # sleep: polls
+
+
 def _batch(flow, calls):
     return [asyncio.create_task(flow.step("fetch", calls, item)) for item in "abc"]
 
 
 @pytest.mark.parametrize("call", [directly, in_a_task, gathered])
 @pytest.mark.parametrize("reads_other_task", [False, True])
-def test_step_after_asyncio_wait_handles_the_errors_of_the_batch(queue, clock, call, reads_other_task):
+@pytest.mark.parametrize("wait", [asyncio.wait, polled])
+def test_step_after_waiting_for_a_batch_handles_its_errors(queue, clock, call, reads_other_task, wait):
     calls = Calls(c=[Flaky()])
 
     async def flow_function(flow):
         other = asyncio.create_task(flow.step("other", int))
-        await asyncio.wait(tasks := _batch(flow, calls))
+        await wait(tasks := _batch(flow, calls))
         if reads_other_task:
-            await other
+            await asyncio.wait([other])
+            other.result()
         count = await call(flow.step("count", calls.__len__))
         return count, [each.result() for each in tasks]
 
@@ -507,7 +514,8 @@ def test_loop_over_the_results_of_asyncio_wait_handles_no_error_that_it_has_yet_
 
 @pytest.mark.parametrize("call", [directly, in_a_task])
 @pytest.mark.parametrize("slots", [1, 3])
-def test_step_after_the_join_of_a_queue_does_not_keep_a_value_that_omits_the_retried_item(queue, clock, call, slots):
+@pytest.mark.parametrize("joiner", ["creator", "helper task", "sibling"])
+def test_step_after_the_join_of_a_queue_keeps_no_value_that_omits_the_retried_item(queue, clock, call, slots, joiner):
     calls, counts = Calls(a=[Flaky()]), []
 
     async def flow_function(flow):
@@ -520,11 +528,14 @@ def test_step_after_the_join_of_a_queue_does_not_keep_a_value_that_omits_the_ret
             finally:
                 items.task_done()
 
+        async def count():
+            await (in_a_task(items.join()) if joiner == "helper task" else items.join())
+            counts.append(await call(flow.step("count", calls.__len__)))
+
         for item in "abc":
             items.put_nowait(item)
         workers = [asyncio.create_task(work()) for _ in range(3)]
-        await items.join()
-        counts.append(await call(flow.step("count", calls.__len__)))
+        await (in_a_task(count()) if joiner == "sibling" else count())
         await asyncio.gather(*workers)
 
     record = finish(Run(queue, flow_function), clock)
@@ -532,11 +543,37 @@ def test_step_after_the_join_of_a_queue_does_not_keep_a_value_that_omits_the_ret
     assert "('count') ran after" in record.last_error
 
 
-def test_creator_that_waits_for_a_slot_keeps_its_steps_if_all_slots_have_failed(queue, clock):
+@pytest.mark.parametrize("counts", [False, True])
+def test_window_of_tasks_handles_their_errors_only_with_a_step_after_its_end(queue, clock, counts):
+    calls = Calls(b=[Flaky()])
+
+    async def fetch(item):
+        await pass_turns(100)
+        return calls(item)
+
+    async def flow_function(flow):
+        tasks, pending = [], set()
+        for item in "abcde":
+            if len(pending) == 2:
+                _, pending = await asyncio.wait(pending, return_when=asyncio.FIRST_COMPLETED)
+            tasks.append(asyncio.create_task(flow.step("fetch", fetch, item)))
+            pending.add(tasks[-1])
+        await asyncio.wait(pending)
+        if counts:
+            await flow.step("count", calls.__len__)
+        await asyncio.gather(*tasks)
+        await flow.sleep("pause", 1)
+
+    expected = (JobState.DEAD, [*"abcde"]) if counts else (JobState.COMPLETED, [*"abbcde"])
+    assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == expected
+
+
+@pytest.mark.parametrize("width", [1, 2])
+def test_creator_that_waits_for_a_slot_keeps_its_steps_if_all_slots_have_failed(queue, clock, width):
     calls = Calls(a=[Flaky()], b=[Flaky()])
 
     async def flow_function(flow):
-        slots, tasks = asyncio.Semaphore(2), []
+        slots, tasks = asyncio.Semaphore(width), []
 
         async def fetch(item):
             try:

@@ -519,3 +519,32 @@ def test_replay_does_not_wait_for_a_deadline_that_the_retry_has_stored_anew(queu
 
     record = finish(Run(queue, flow_function), clock)
     assert (record.state, calls) == (JobState.COMPLETED, ["a", "log", "a"]), record.last_error
+
+
+def test_held_deadline_still_ends_a_retried_step_that_hangs(queue, clock):
+    calls, counts = Calls(a=[LookupError()]), []
+
+    async def fetch(item):
+        if counts:
+            await asyncio.Event().wait()
+        calls(item)
+
+    async def flow_function(flow):
+        lock = asyncio.Lock()
+
+        async def process(item):
+            async with lock:
+                await flow.step("fetch", fetch, item)
+
+        tasks = [asyncio.create_task(process(item)) for item in "ab"]
+        straggler = asyncio.create_task(asyncio.Event().wait())
+        _, pending = await asyncio.wait([*tasks, straggler], timeout=0.3)
+        counts.append(len(pending))
+        straggler.cancel()
+        tasks[0].cancel()
+        await flow.step("log", int)
+        await tasks[1]
+        with suppress(asyncio.CancelledError):
+            await tasks[0]
+
+    assert (finish(Run(queue, flow_function), clock).state, counts) == (JobState.COMPLETED, [1, 3])

@@ -12,7 +12,7 @@ from telha_queue.workflows.steps import Step
 
 
 class Matching:
-    """`tasks` has the ids of the branches that have not ended."""
+    """Compares stored steps with the waiting calls. `tasks` has the ids of the branches that have not ended."""
 
     def __init__(self, journal: Journal, waiting: Waiting, tasks: Container[int]) -> None:
         self._journal, self._waiting, self._tasks = journal, waiting, tasks

@@ -68,7 +68,7 @@ class RecordingReplay(StretchReplay):
         return is_new
 
     def _mark_if_early(self) -> None:
-        """Call this before a new outcome is recorded."""
+        """Mark the new outcome that is recorded next as `EARLY`, if stored steps remain."""
         if self.journal.has_gap and any(self.journal.steps()):
             self.new_events.append(EARLY)
 

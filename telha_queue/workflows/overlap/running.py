@@ -186,7 +186,7 @@ class Running:
 
     def stop_sparing(self, branch: Branch) -> None:
         """Interrupt the spared calls under a timeout that has expired. It cannot cancel them a second time itself."""
-        for request in [each for each in self._waiting if each.call.is_spared and each.branch.descends_from(branch)]:
+        for request in [each for each in self._waiting if each.call.is_spared and branch in each.branch.lineage()]:
             request.is_overdue = True
             if not _apply_cancellations(request.task):
                 request.task.cancel()

@@ -45,7 +45,6 @@ class StretchReplay(Replay):
     """`Replay` matches steps by position, which this class does only between stretches."""
 
     def __init__(self, job: Job, checkpoints: Checkpoints, *, unordered_branches: bool, **options: bool) -> None:
-        self.has_unordered_branches = unordered_branches
         self.is_in_stretch = False
         self.has_overlapped = False
         """Whether two calls of the stretch have been in progress together."""
@@ -219,7 +218,7 @@ class StretchReplay(Replay):
 
     def mismatch(self, call: FlowCall, step: Step) -> StepMismatch:
         """Return the error for a run that makes a call while a stored step remains that no call has taken."""
-        hint = _UNORDERED if call.remedies is DEFAULT_REMEDIES and not self.has_unordered_branches else ""
+        hint = _UNORDERED if call.remedies is DEFAULT_REMEDIES and not self.journal.has_unordered_branches else ""
         return StepMismatch(
             f"the workflow reached {call.name!r}, but its stored step {step.number} is {step.type} {step.name!r}, "
             f"which no task has called as before; {call.remedies.mismatch}{hint}"
@@ -230,9 +229,9 @@ class StretchReplay(Replay):
         first = self.expected or step
         return StepMismatch(
             f"stored step {step.number} ({step.name!r}) ran after another step had failed, and may depend on that "
-            f"failure: in the retry, its task has omitted the call, or has made another call first. Once the job is "
-            f"dead, retry it with from_step={first.number}, or from an earlier step if that has been undone. "
-            f"That step and all later ones then run again"
+            f"failure: in the retry, its task has omitted the call, or has first made or waited for a new one. Once "
+            f"the job has used its attempts and is dead, retry it with from_step={first.number}, or from an earlier "
+            f"step if that has been undone. That step and all later ones then run again"
         )
 
     def _skip_open_step(self) -> None:

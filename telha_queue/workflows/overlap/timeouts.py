@@ -22,10 +22,6 @@ class LastTimeouts(dict[int, int]):
         if (task := asyncio.current_task()) is not None and task.cancelling():  # any task's timeout may be the cause
             self.clear()
 
-    def on_other_error(self, branch: Branch) -> None:
-        """Record that a branch receives the error of another task, which may have a TimeoutError of its own."""
-        self.pop(branch.id, None)
-
     def blame(self, branch: Branch, exception: BaseException | None, raised: RaisedErrors) -> None:
         """Record a TimeoutError that a branch is raising or catching as the error of its last timeout."""
         if (timer := self.pop(branch.id, None)) is not None:

@@ -58,18 +58,16 @@ class Waiting:
         """Return a thread that a branch has started, and whose end it has not received."""
         return next((each for each in self.events.values() if each.starter == branch_id and not each.is_timer), None)
 
-    def has_timeout_around(self, branch: Branch | None) -> bool:
+    def has_timeout_around(self, branch: Branch) -> bool:
         """Whether a branch, or one that it descends from, has started a timeout that has not ended."""
         starters = {each.starter for each in self.events.values() if each.is_timeout}
-        while branch is not None and branch.id not in starters:
-            branch = branch.parent
-        return branch is not None
+        return any(each.id in starters for each in branch.lineage())
 
-    def expired_around(self, branch: Branch | None) -> Event | None:
+    def expired_around(self, branch: Branch) -> Event | None:
         """Return a timeout of a branch, or of one that it descends from, that has expired on entry and not fired."""
-        while branch is not None and branch.expired not in self.ready:
-            branch = branch.parent
-        return None if branch is None else branch.expired
+        if not self.ready:
+            return None
+        return next((each.expired for each in branch.lineage() if each.expired in self.ready), None)
 
     def forget(self, event: Event) -> None:
         """Remove an event, if it is present."""
