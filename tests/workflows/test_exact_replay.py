@@ -190,7 +190,7 @@ class TestHooks:
 
         assert "('count') ran after" in finish(Run(queue, flow_function), clock).last_error
 
-    def test_done_reports_the_tasks_that_asyncio_wait_returns(self, queue, clock):
+    def test_remove_done_callback_reports_the_tasks_that_asyncio_wait_returns(self, queue, clock):
         calls = Calls(check=[Flaky()])
 
         async def flow_function(flow):
@@ -479,6 +479,23 @@ def test_retry_of_a_failed_step_keeps_the_order_of_the_others(queue, clock, gap,
 
     record = finish(Run(queue, flow_function), clock)
     assert (record.state, runs) == (JobState.COMPLETED, [["a", "b"]] * 2), record.last_error
+
+
+@pytest.mark.usefixtures("never_stalls")
+def test_timeout_does_not_expire_while_a_replay_waits_for_a_stored_thread(queue, clock):
+    async def body(flow, is_replay):
+        loop, has_read = asyncio.get_running_loop(), asyncio.Event()
+
+        async def read():
+            await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(2000), loop).result())
+            has_read.set()
+
+        reading, step = asyncio.create_task(read()), asyncio.create_task(flow.step("fetch", has_read.wait))
+        _, late = await asyncio.wait([step], timeout=0.001 if is_replay else 3600)
+        await asyncio.gather(reading, step)
+        return len(late)
+
+    assert observed(queue, clock, body) == [0, 0]
 
 
 def test_retry_halts_if_it_waits_for_a_task_after_omitting_a_thread(queue, clock, monkeypatch):

@@ -463,9 +463,8 @@ def test_consumer_whose_calls_change_halts_until_its_steps_may_run_again(queue, 
     assert (calls[-1] == "close") == closes
 
 
-async def polled(tasks):
-    while not all(each.done() for each in tasks):
-        await asyncio.sleep(0.001)  # sleep: polls
+async def waited_for(step):
+    await asyncio.wait([asyncio.create_task(step)])
 
 
 def _batch(flow, calls):
@@ -474,13 +473,15 @@ def _batch(flow, calls):
 
 @pytest.mark.parametrize("call", [directly, in_a_task, gathered])
 @pytest.mark.parametrize("reads_other_task", [False, True])
-@pytest.mark.parametrize("wait", [asyncio.wait, polled])
-def test_step_after_waiting_for_a_batch_handles_its_errors(queue, clock, call, reads_other_task, wait):
+def test_step_after_waiting_for_a_batch_handles_its_errors(queue, clock, call, reads_other_task):
     calls = Calls(c=[Flaky()])
 
     async def flow_function(flow):
         other = asyncio.create_task(flow.step("other", int))
-        await wait(tasks := _batch(flow, calls))
+        heartbeat = asyncio.create_task(asyncio.Event().wait())
+        await asyncio.wait(tasks := _batch(flow, calls))
+        if not heartbeat.done():
+            heartbeat.cancel()
         if reads_other_task:
             await asyncio.wait([other])
             other.result()
@@ -492,7 +493,7 @@ def test_step_after_waiting_for_a_batch_handles_its_errors(queue, clock, call, r
     assert "later steps have handled this error" in record.last_error
 
 
-@pytest.mark.parametrize("call", [directly, in_a_task])
+@pytest.mark.parametrize("call", [directly, in_a_task, asyncio.shield, waited_for])
 @pytest.mark.parametrize("return_when", [asyncio.ALL_COMPLETED, asyncio.FIRST_COMPLETED])
 def test_loop_over_the_results_of_asyncio_wait_handles_no_error_that_it_has_yet_to_read(
     queue, clock, call, return_when
@@ -506,6 +507,7 @@ def test_loop_over_the_results_of_asyncio_wait_handles_no_error_that_it_has_yet_
             done, pending = await asyncio.wait(pending, return_when=return_when)
             for each in done:
                 await call(flow.step("index", calls, each.result().upper()))
+                await flow.step("log", int)
         await flow.sleep("pause", 1)
 
     assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
@@ -514,7 +516,7 @@ def test_loop_over_the_results_of_asyncio_wait_handles_no_error_that_it_has_yet_
 
 @pytest.mark.parametrize("call", [directly, in_a_task])
 @pytest.mark.parametrize("slots", [1, 3])
-@pytest.mark.parametrize("joiner", ["creator", "helper task", "sibling"])
+@pytest.mark.parametrize("joiner", ["creator", "helper task", "unread task", "sibling"])
 def test_step_after_the_join_of_a_queue_keeps_no_value_that_omits_the_retried_item(queue, clock, call, slots, joiner):
     calls, counts = Calls(a=[Flaky()]), []
 
@@ -529,7 +531,7 @@ def test_step_after_the_join_of_a_queue_keeps_no_value_that_omits_the_retried_it
                 items.task_done()
 
         async def count():
-            await (in_a_task(items.join()) if joiner == "helper task" else items.join())
+            await {"helper task": in_a_task, "unread task": waited_for}.get(joiner, directly)(items.join())
             counts.append(await call(flow.step("count", calls.__len__)))
 
         for item in "abc":

@@ -548,3 +548,59 @@ def test_held_deadline_still_ends_a_retried_step_that_hangs(queue, clock):
             await tasks[0]
 
     assert (finish(Run(queue, flow_function), clock).state, counts) == (JobState.COMPLETED, [1, 3])
+
+
+def test_retried_step_does_not_pass_a_stored_thread_that_a_replay_would_wait_for(queue, clock):
+    calls, orders = Calls(a=[LookupError()]), []
+
+    async def flow_function(flow):
+        orders.append(order := [])
+        loop, lock, has_slept = asyncio.get_running_loop(), asyncio.Lock(), asyncio.Event()
+
+        async def fetch(item):
+            if len(orders) == 2:
+                await has_slept.wait()
+            return calls(item)
+
+        async def process(item):
+            async with lock:
+                order.append(await flow.step("fetch", fetch, item))
+
+        async def read():
+            await asyncio.sleep(0.2)  # sleep: is held in the retry until it is due
+            has_slept.set()
+            await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(2000), loop).result())
+            order.append(await flow.step("read", calls, "c"))
+
+        await read_in_turn([process("a"), process("b"), read()])
+        await flow.sleep("pause", 1)
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert orders == [[*"bc"], [*"cab"], [*"cab"]]
+
+
+def test_timeout_does_not_expire_around_a_stored_step_behind_a_held_timer(queue, clock):
+    calls, counts = Calls(a=[LookupError()]), []
+
+    async def flow_function(flow):
+        lock, has_slept, is_retry = asyncio.Lock(), asyncio.Event(), bool(calls)
+
+        async def fetch(item):
+            await pass_turns(2000 * is_retry)
+            return calls(item)
+
+        async def process(item):
+            async with lock:
+                await flow.step("fetch", fetch, item)
+
+        async def nap():
+            await asyncio.sleep(3600 if is_retry else 0.2)  # sleep: is held in the retry
+            has_slept.set()
+
+        async def timed():
+            step = asyncio.create_task(flow.step("slow", has_slept.wait))
+            counts.append(len((await asyncio.wait([step], timeout=0.001 if is_retry else 3600))[1]))
+
+        await read_in_turn([process("a"), process("b"), nap(), timed()])
+
+    assert (finish(Run(queue, flow_function), clock).state, counts) == (JobState.COMPLETED, [0, 0])

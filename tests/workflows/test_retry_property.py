@@ -1,6 +1,7 @@
 """Tasks that share only locks are retried exactly: each repeats what it did, whatever its timers and its races."""
 
 import asyncio
+import threading
 from collections import Counter, defaultdict
 from contextlib import suppress
 from itertools import count
@@ -15,7 +16,7 @@ from tests.workflows.harness import pass_turns
 
 pytestmark = pytest.mark.quick
 
-LEAVES = ["step", "step", "step", "flaky", "nap", "hang", "race", "gather"]
+LEAVES = ["step", "step", "step", "flaky", "nap", "thread", "hang", "race", "gather"]
 
 
 def generate(rng, labels, first_lock=0):
@@ -40,10 +41,13 @@ class Program:
         self.successes = Counter()
         self.runs = []
         """For each run, what each task has seen."""
+        self.order = []
+        """For each run, the labels of all tasks' actions as they have ended."""
 
     async def run(self, flow) -> None:
         self._flow, self._locks = flow, [*map(asyncio.Semaphore, self._slots)]
         self.runs.append(traces := [[] for _ in self.tasks])
+        self.order.append([])
         tasks = map(self._perform, self.tasks, traces)
         for error in filter(None, await asyncio.gather(*tasks, return_exceptions=True)):
             raise error
@@ -57,6 +61,7 @@ class Program:
                     await self._perform(inner, trace)
             else:
                 trace.append((label, await getattr(self, f"_{kind}")(label)))
+                self.order[-1].append(label)
 
     async def _step(self, label, *, is_flaky=False):
         return await self._flow.step("work", self._work, label, is_flaky)
@@ -81,6 +86,10 @@ class Program:
 
     async def _nap(self, label):
         await asyncio.sleep(self._secs())  # sleep: an event
+        await self._step(label)
+
+    async def _thread(self, label):
+        await asyncio.to_thread(threading.Event().wait, self._rng.choice([0, 0.005]))
         await self._step(label)
 
     async def _hang(self, label):
@@ -108,6 +117,7 @@ def test_retries_and_their_replay_repeat_what_each_task_has_seen(number):
     with app.testing():
         workflow.enqueue().result(10**8)
     assert set(program.successes.values()) == {1}, program.tasks
+    assert program.order[-1] == program.order[-2], program.tasks
     for traces in program.runs:
         for trace, last in zip(traces, program.runs[-1], strict=True):
             assert trace == last[: len(trace)], program.tasks
