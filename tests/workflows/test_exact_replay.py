@@ -498,6 +498,23 @@ def test_timeout_does_not_expire_while_a_replay_waits_for_a_stored_thread(queue,
     assert observed(queue, clock, body) == [0, 0]
 
 
+def test_replay_fires_a_new_timer_that_a_stored_thread_waits_for(queue, clock, monkeypatch):
+    monkeypatch.setattr(stored, "THREAD_STALL_SECS", 0.05)
+
+    async def body(flow, is_replay):
+        has_drained = threading.Event()
+        writer = asyncio.create_task(asyncio.to_thread(has_drained.wait, 20))
+        await flow.step("fetch", int)
+        for _ in range(3 * is_replay):
+            await asyncio.sleep(0.001)  # sleep: polls a backlog, which only the replay has
+        has_drained.set()
+        has_written = await writer
+        await flow.step("close", int)
+        return has_written
+
+    assert observed(queue, clock, body) == [True, True]
+
+
 def test_retry_halts_if_it_waits_for_a_task_after_omitting_a_thread(queue, clock, monkeypatch):
     """The replay has diverged before the failed step, so the stored steps after it may belong to other calls."""
     monkeypatch.setattr(stored, "STALL_SECS", 0.05)
