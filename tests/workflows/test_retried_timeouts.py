@@ -15,11 +15,23 @@ from tests.workflows.harness import ACME, Calls, Run, child, finish, pass_turns,
 pytestmark = pytest.mark.quick
 
 MARKER = "asyncio timeouts to retry"
+SECS = 20
 
 
 @pytest.fixture(autouse=True)
 def never_stalls(monkeypatch):
     monkeypatch.setattr(stored, "STALL_SECS", 3600)
+
+
+@pytest.fixture
+def expire(monkeypatch):
+    """Return a function that moves the loop's clock past a timer of `SECS`, so that no test depends on its speed."""
+
+    def move():
+        loop = asyncio.get_running_loop()
+        monkeypatch.setattr(loop, "time", lambda time=loop.time: time() + SECS)
+
+    return move
 
 
 async def with_timeout(awaitable, secs):
@@ -348,15 +360,16 @@ def test_withdrawn_gather_keeps_its_children_beside_a_timeout(queue, clock):
 @pytest.mark.usefixtures("short_stall")
 @pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for])
 @pytest.mark.parametrize("failures", [1, 2])
-def test_stored_timeout_waits_for_a_task_behind_the_retried_step(queue, clock, wrap, failures):
+def test_stored_timeout_waits_for_a_task_behind_the_retried_step(queue, clock, expire, wrap, failures):
     calls = Calls(a=[LookupError()] * failures)
 
     async def enrich():
         calls("enrich")
+        expire()
         await asyncio.Event().wait()
 
     async def flow_function(flow):
-        lock, secs = asyncio.Lock(), 3600 if calls else 0.3
+        lock, secs = asyncio.Lock(), 3600 if calls else SECS
 
         async def fetch(item):
             async with lock:
@@ -383,7 +396,7 @@ def test_stored_timeout_waits_for_a_task_behind_the_retried_step(queue, clock, w
 
 
 @pytest.mark.parametrize("failing", ["a", "ab"])
-def test_stored_deadline_counts_the_same_tasks_as_late(queue, clock, failing):
+def test_stored_deadline_counts_the_same_tasks_as_late(queue, clock, expire, failing):
     calls, counts = Calls(**{item: [LookupError()] for item in failing}), []
 
     async def flow_function(flow):
@@ -392,13 +405,15 @@ def test_stored_deadline_counts_the_same_tasks_as_late(queue, clock, failing):
         async def process(item):
             async with lock:
                 await flow.step("fetch", calls, item)
+            if item == "c" and not counts:
+                expire()
 
         async def straggle():
             await has_expired.wait()
             await flow.step("late", calls, "late")
 
         tasks = [*map(asyncio.create_task, [*map(process, "abc"), straggle()])]
-        _, pending = await asyncio.wait(tasks, timeout=3600 if counts else 0.3)
+        _, pending = await asyncio.wait(tasks, timeout=3600 if counts else SECS)
         counts.append(len(pending))
         has_expired.set()
         await tasks[-1]
@@ -521,11 +536,12 @@ def test_replay_does_not_wait_for_a_deadline_that_the_retry_has_stored_anew(queu
     assert (record.state, calls) == (JobState.COMPLETED, ["a", "log", "a"]), record.last_error
 
 
-def test_held_deadline_still_ends_a_retried_step_that_hangs(queue, clock):
+def test_held_deadline_still_ends_a_retried_step_that_hangs(queue, clock, expire):
     calls, counts = Calls(a=[LookupError()]), []
 
     async def fetch(item):
         if counts:
+            expire()
             await asyncio.Event().wait()
         calls(item)
 
@@ -535,10 +551,12 @@ def test_held_deadline_still_ends_a_retried_step_that_hangs(queue, clock):
         async def process(item):
             async with lock:
                 await flow.step("fetch", fetch, item)
+            if item == "b" and not counts:
+                expire()
 
         tasks = [asyncio.create_task(process(item)) for item in "ab"]
         straggler = asyncio.create_task(asyncio.Event().wait())
-        _, pending = await asyncio.wait([*tasks, straggler], timeout=0.3)
+        _, pending = await asyncio.wait([*tasks, straggler], timeout=SECS)
         counts.append(len(pending))
         straggler.cancel()
         tasks[0].cancel()
@@ -550,7 +568,7 @@ def test_held_deadline_still_ends_a_retried_step_that_hangs(queue, clock):
     assert (finish(Run(queue, flow_function), clock).state, counts) == (JobState.COMPLETED, [1, 3])
 
 
-def test_retried_step_does_not_pass_a_stored_thread_that_a_replay_would_wait_for(queue, clock):
+def test_retried_step_does_not_pass_a_stored_thread_that_a_replay_would_wait_for(queue, clock, expire):
     calls, orders = Calls(a=[LookupError()]), []
 
     async def flow_function(flow):
@@ -559,15 +577,18 @@ def test_retried_step_does_not_pass_a_stored_thread_that_a_replay_would_wait_for
 
         async def fetch(item):
             if len(orders) == 2:
+                expire()
                 await has_slept.wait()
             return calls(item)
 
         async def process(item):
             async with lock:
                 order.append(await flow.step("fetch", fetch, item))
+            if item == "b" and len(orders) == 1:
+                expire()
 
         async def read():
-            await asyncio.sleep(0.2)  # sleep: is held in the retry until it is due
+            await asyncio.sleep(SECS)  # sleep: is held in the retry until it is due
             has_slept.set()
             await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(2000), loop).result())
             order.append(await flow.step("read", calls, "c"))
@@ -579,11 +600,12 @@ def test_retried_step_does_not_pass_a_stored_thread_that_a_replay_would_wait_for
     assert orders == [[*"bc"], [*"cab"], [*"cab"]]
 
 
-def test_timeout_does_not_expire_around_a_stored_step_behind_a_held_timer(queue, clock):
+def test_timeout_does_not_expire_around_a_stored_step_behind_a_held_timer(queue, clock, expire):
     calls, counts = Calls(a=[LookupError()]), []
 
     async def flow_function(flow):
-        lock, has_slept, is_retry = asyncio.Lock(), asyncio.Event(), bool(calls)
+        lock, is_retry = asyncio.Lock(), bool(calls)
+        has_fetched, has_slept = asyncio.Event(), asyncio.Event()
 
         async def fetch(item):
             await pass_turns(2000 * is_retry)
@@ -592,12 +614,16 @@ def test_timeout_does_not_expire_around_a_stored_step_behind_a_held_timer(queue,
         async def process(item):
             async with lock:
                 await flow.step("fetch", fetch, item)
+            has_fetched.set()
 
         async def nap():
-            await asyncio.sleep(3600 if is_retry else 0.2)  # sleep: is held in the retry
+            await asyncio.sleep(3600 if is_retry else SECS)  # sleep: is held in the retry
             has_slept.set()
 
         async def timed():
+            if not is_retry:  # so the stored order is "b", the timer, and this step
+                await has_fetched.wait()
+                expire()
             step = asyncio.create_task(flow.step("slow", has_slept.wait))
             counts.append(len((await asyncio.wait([step], timeout=0.001 if is_retry else 3600))[1]))
 
