@@ -41,6 +41,12 @@ async def pass_turns(count):
         await asyncio.sleep(0)  # sleep: takes no time
 
 
+async def pass_turns_in_thread(count):
+    """Run a thread that ends once the loop has made this many passes."""
+    loop = asyncio.get_running_loop()
+    await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(count), loop).result())
+
+
 async def until_ended(*tasks):
     """Like `asyncio.wait`, without receiving the tasks' errors, as when a task waits for their lock."""
     for each in tasks:

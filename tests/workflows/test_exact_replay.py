@@ -23,7 +23,7 @@ from tests.output_events import surviving
 from tests.seed import SEED
 from tests.selection import scaled
 from tests.workflows.asyncio_programs import Flaky, PlainFlow, Program, generate
-from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns, until_ended
+from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns, pass_turns_in_thread, until_ended
 
 pytestmark = pytest.mark.quick
 
@@ -455,11 +455,11 @@ def test_retry_of_a_failed_step_keeps_the_order_of_the_others(queue, clock, gap,
 
     async def flow_function(flow):
         runs.append(order := [])
-        loop, has_first = asyncio.get_running_loop(), asyncio.Event()
+        has_first = asyncio.Event()
 
         async def branch(item):
             if item == "a" and (len(runs) > 1 or delay == "stored thread"):
-                await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(200), loop).result())
+                await pass_turns_in_thread(200)
             if item == "b" and len(runs) == 1:
                 await has_first.wait()
             order.append(await flow.step("fetch", calls, item))
@@ -484,10 +484,10 @@ def test_retry_of_a_failed_step_keeps_the_order_of_the_others(queue, clock, gap,
 @pytest.mark.usefixtures("never_stalls")
 def test_timeout_does_not_expire_while_a_replay_waits_for_a_stored_thread(queue, clock):
     async def body(flow, is_replay):
-        loop, has_read = asyncio.get_running_loop(), asyncio.Event()
+        has_read = asyncio.Event()
 
         async def read():
-            await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(2000), loop).result())
+            await pass_turns_in_thread(2000)
             has_read.set()
 
         reading, step = asyncio.create_task(read()), asyncio.create_task(flow.step("fetch", has_read.wait))
@@ -591,13 +591,13 @@ def test_replay_of_a_retry_lets_no_step_overtake_a_thread(queue, clock):
 
     async def flow_function(flow):
         runs.append(order := [])
-        loop, lock, has_converted = asyncio.get_running_loop(), asyncio.Lock(), asyncio.Event()
+        lock, has_converted = asyncio.Lock(), asyncio.Event()
 
         async def convert():
             async with lock:
                 await flow.step("parse", calls, "parse")
                 notifying = asyncio.create_task(notify())
-                await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(200), loop).result())
+                await pass_turns_in_thread(200)
                 order.append("thread")
                 has_converted.set()
             await notifying
@@ -648,7 +648,7 @@ def test_slow_thread_does_not_stop_a_retry(queue, clock, monkeypatch, gap):
     calls = Calls(cover=[Flaky()])
 
     async def flow_function(flow):
-        loop, has_ended = asyncio.get_running_loop(), asyncio.Event()
+        has_ended = asyncio.Event()
 
         async def cover():
             if gap == "after":
@@ -656,7 +656,7 @@ def test_slow_thread_does_not_stop_a_retry(queue, clock, monkeypatch, gap):
             return await flow.step("upload", calls, "cover")
 
         async def video():
-            await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(200), loop).result())
+            await pass_turns_in_thread(200)
             parts = [await flow.step("upload", calls, part) for part in "ab"]
             has_ended.set()
             return parts

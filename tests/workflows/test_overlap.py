@@ -487,12 +487,12 @@ async def _awaited(tasks):
         return [error]
 
 
-async def _polled(tasks):
+async def _asked_after_its_end(tasks):
     await until_ended(tasks[0])
     return [tasks[0].exception()]
 
 
-@pytest.mark.parametrize("errors_of", [_awaited, _polled, _gathered, _waited, _shielded, _timed, _grouped])
+@pytest.mark.parametrize("errors_of", [_awaited, _asked_after_its_end, _gathered, _waited, _shielded, _timed, _grouped])
 @pytest.mark.parametrize("is_late", [False, True])
 @pytest.mark.parametrize("compensates", [False, True])
 def test_error_is_handled_by_any_task_that_reads_it_and_by_no_other(queue, errors_of, is_late, compensates):

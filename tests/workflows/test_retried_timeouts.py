@@ -10,7 +10,7 @@ from telha_queue import App, JobState
 from telha_queue.worker import JSON, Permanent, task
 from telha_queue.workflows.overlap import stored
 from telha_queue.workflows.steps import retry_from
-from tests.workflows.harness import ACME, Calls, Run, child, finish, pass_turns, until_ended
+from tests.workflows.harness import ACME, Calls, Run, child, finish, pass_turns, pass_turns_in_thread, until_ended
 
 pytestmark = pytest.mark.quick
 
@@ -573,7 +573,7 @@ def test_retried_step_does_not_pass_a_stored_thread_that_a_replay_would_wait_for
 
     async def flow_function(flow):
         orders.append(order := [])
-        loop, lock, has_slept = asyncio.get_running_loop(), asyncio.Lock(), asyncio.Event()
+        lock, has_slept = asyncio.Lock(), asyncio.Event()
 
         async def fetch(item):
             if len(orders) == 2:
@@ -590,7 +590,7 @@ def test_retried_step_does_not_pass_a_stored_thread_that_a_replay_would_wait_for
         async def read():
             await asyncio.sleep(SECS)  # sleep: is held in the retry until it is due
             has_slept.set()
-            await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(2000), loop).result())
+            await pass_turns_in_thread(2000)
             order.append(await flow.step("read", calls, "c"))
 
         await read_in_turn([process("a"), process("b"), read()])
