@@ -824,10 +824,13 @@ def test_collecting_a_failed_task_of_another_run_handles_no_error(queue, clock):
 def test_changed_argument_of_an_overlapping_step(queue, clock, is_declared):
     calls, items = Calls(), ["a", "b"]
 
+    async def call(item):  # threads could run in either order
+        return calls(item)
+
     async def flow_function(flow):
         if is_declared:
             flow.changed("call")
-        values = await asyncio.gather(*(flow.step("call", calls, item) for item in items))
+        values = await asyncio.gather(*(flow.step("call", call, item) for item in items))
         items[1] = "c"
         await flow.sleep("pause", 1)
         return values
