@@ -180,6 +180,9 @@ def test_stored_events_of_a_deleted_step_are_replayed(app):
     assert handle.steps()[0].name == "asyncio events before a retry"
     app.queue.retry(ACME, handle.job_id)
     run_due(app.queue, app.tasks)
+    assert "from_step=2," in handle.record().last_error  # the report has waited for the failed step
+    handle.retry(from_step=2)
+    run_due(app.queue, app.tasks)
     assert handle.result(0) == 7
 
 

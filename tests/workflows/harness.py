@@ -3,6 +3,7 @@
 import asyncio
 import inspect
 import json
+from contextvars import Context
 
 from telha_queue import JobState, Scope
 from telha_queue.testing import run_due
@@ -48,11 +49,11 @@ async def pass_turns_in_thread(count):
 
 
 async def until_ended(*tasks):
-    """Like `asyncio.wait`, without receiving the tasks' errors, as when a task waits for their lock."""
+    """Wait for tasks as if they held a lock, and so without receiving their errors or depending on their steps."""
     for each in tasks:
-        has_ended = asyncio.Event()
-        each.add_done_callback(lambda _, event=has_ended: event.set())
-        await has_ended.wait()
+        slot = asyncio.Semaphore(0)
+        each.add_done_callback(lambda _, slot=slot: slot.release(), context=Context())
+        await slot.acquire()
 
 
 class Run:

@@ -289,19 +289,19 @@ def test_retry_does_not_wait_for_an_arrival_whose_error_was_withdrawn(queue, clo
     calls = Calls(a=[LookupError()])
 
     async def flow_function(flow):
-        has_arrived, has_stored = asyncio.Event(), asyncio.Event()
+        has_arrived, slot = asyncio.Event(), asyncio.Semaphore(0)
 
         async def first():
             try:
                 await flow.step("fetch", calls, "a")
             finally:
-                has_stored.set()
+                slot.release()
             await has_arrived.wait()
             return "a"
 
         async def second():
             await flow.step("prepare", str)
-            await has_stored.wait()
+            await slot.acquire()
             await pass_turns(10)
             return await flow.step("fetch", calls, "b")
 

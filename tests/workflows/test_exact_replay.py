@@ -177,20 +177,22 @@ class TestHooks:
 
         assert observed(queue, clock, body) == ["late"] * 2
 
-    def test_join_makes_a_retry_refuse_the_stored_step_after_it(self, queue, clock):
-        calls = Calls(check=[Flaky()])
+    @pytest.mark.parametrize("make_lock", [asyncio.Lock, asyncio.Semaphore, asyncio.BoundedSemaphore])
+    def test_acquire_lets_a_retry_keep_the_stored_step_behind_a_lock(self, queue, clock, make_lock):
+        calls = Calls(a=[Flaky()])
 
         async def flow_function(flow):
-            (items := asyncio.Queue()).put_nowait("check")
-            check = asyncio.create_task(flow.step("check", calls, "check"))
-            check.add_done_callback(lambda _: items.task_done())
-            await items.join()
-            await flow.step("count", calls.__len__)
-            await check
+            lock = make_lock()
 
-        assert "('count') ran after" in finish(Run(queue, flow_function), clock).last_error
+            async def fetch(item):
+                async with lock:
+                    await flow.step("fetch", calls, item)
 
-    def test_remove_done_callback_reports_the_tasks_that_asyncio_wait_returns(self, queue, clock):
+            raise_first(await asyncio.gather(fetch("a"), fetch("b"), return_exceptions=True))
+
+        assert (finish(Run(queue, flow_function), clock).state, calls) == (JobState.COMPLETED, [*"aba"])
+
+    def test_wait_passes_on_the_errors_of_its_tasks(self, queue, clock):
         calls = Calls(check=[Flaky()])
 
         async def flow_function(flow):
@@ -482,7 +484,10 @@ def test_retry_of_a_failed_step_keeps_the_order_of_the_others(queue, clock, gap,
 
 
 @pytest.mark.usefixtures("never_stalls")
-def test_timeout_does_not_expire_while_a_replay_waits_for_a_stored_thread(queue, clock):
+@pytest.mark.parametrize("stall_secs", [0, 3600])
+def test_timeout_does_not_expire_while_a_replay_waits_for_a_stored_thread(queue, clock, monkeypatch, stall_secs):
+    monkeypatch.setattr(stored, "THREAD_STALL_SECS", stall_secs)
+
     async def body(flow, is_replay):
         has_read = asyncio.Event()
 
@@ -496,6 +501,25 @@ def test_timeout_does_not_expire_while_a_replay_waits_for_a_stored_thread(queue,
         return len(late)
 
     assert observed(queue, clock, body) == [0, 0]
+
+
+def test_timeout_around_a_stored_thread_expires_if_that_hangs_in_a_replay(queue, clock, monkeypatch):
+    monkeypatch.setattr(stored, "THREAD_STALL_SECS", 0.05)
+    has_expired = threading.Event()
+
+    async def body(flow, is_replay):
+        async def read():
+            try:
+                async with asyncio.timeout(0.01 if is_replay else 3600):
+                    await asyncio.to_thread(has_expired.wait, 20 * is_replay)
+            except TimeoutError:
+                has_expired.set()
+
+        await asyncio.gather(read(), flow.step("fetch", int))
+        await flow.step("close", int)
+        return has_expired.is_set()
+
+    assert observed(queue, clock, body) == [False, True]
 
 
 def test_replay_fires_a_new_timer_that_a_stored_thread_waits_for(queue, clock, monkeypatch):
@@ -546,7 +570,7 @@ def test_retry_repeats_a_timeout_although_an_earlier_task_is_late(queue, clock, 
 
     async def flow_function(flow):
         runs.append(has_timed_out := asyncio.Event())
-        has_parsed = asyncio.Event()
+        has_parsed, slot = asyncio.Event(), asyncio.Semaphore(0)
 
         async def late():
             await flow.step("begin", int)
@@ -567,7 +591,7 @@ def test_retry_repeats_a_timeout_although_an_earlier_task_is_late(queue, clock, 
                     return "primary", await flow.step("quote", hang)
             except TimeoutError:
                 has_timed_out.set()
-                await has_parsed.wait()
+                await slot.acquire()
                 return "fallback", await flow.step("quote", lambda: calls("fallback"))
 
         async def parse():
@@ -576,6 +600,7 @@ def test_retry_repeats_a_timeout_although_an_earlier_task_is_late(queue, clock, 
                 await flow.step("parse", calls, "parse")
             finally:
                 has_parsed.set()
+                slot.release()
 
         raise_first(outcomes := await asyncio.gather(late(), quote(), parse(), return_exceptions=True))
         return outcomes[1]

@@ -185,6 +185,10 @@ async def after_their_end(tasks):
     return await gathered(tasks)
 
 
+async def waited_without_reading(tasks):
+    await asyncio.wait(tasks)
+
+
 async def without_waiting_for_them(tasks):
     await until_ended(*tasks)
 
@@ -195,7 +199,7 @@ async def giving_up(tasks):
     await until_ended(*tasks)
 
 
-RECEIVERS = [gathered, in_turn, through_a_helper, shielded, after_their_end, asyncio.wait]
+RECEIVERS = [gathered, in_turn, through_a_helper, shielded, after_their_end, waited_without_reading]
 
 
 @pytest.mark.parametrize("number", range(scaled(60)))

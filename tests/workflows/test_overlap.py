@@ -498,22 +498,22 @@ async def _asked_after_its_end(tasks):
 def test_error_is_handled_by_any_task_that_reads_it_and_by_no_other(queue, errors_of, is_late, compensates):
     tools = Tools(pay=[Permanent()])
 
-    async def settle(flow, payment, is_settled):
+    async def settle(flow, payment, slot):
         [error] = await errors_of([payment])
         if compensates and isinstance(error, Exception):
             await asyncio.gather(tools.chain(flow, "undo"))
-        is_settled.set()
+        slot.release()
         return error
 
-    async def sibling(flow, is_settled):
-        await is_settled.wait()
+    async def sibling(flow, slot):
+        await slot.acquire()
         await tools.chain(flow, "other")
 
     async def order(flow):
-        payment, is_settled = asyncio.create_task(tools.chain(flow, "pay")), asyncio.Event()
+        payment, slot = asyncio.create_task(tools.chain(flow, "pay")), asyncio.Semaphore(0)
         first_awaiter = asyncio.create_task(until_ended(payment))
         await (until_ended(payment) if is_late else asyncio.sleep(0))  # sleep: one turn
-        error, *_ = await asyncio.gather(settle(flow, payment, is_settled), sibling(flow, is_settled), first_awaiter)
+        error, *_ = await asyncio.gather(settle(flow, payment, slot), sibling(flow, slot), first_awaiter)
         if isinstance(error, Exception):
             raise error
 

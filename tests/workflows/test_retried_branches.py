@@ -270,12 +270,18 @@ def test_task_that_ignores_its_cancellation_does_not_handle_the_error(queue, clo
     calls = Calls(check=[Flaky()])
 
     async def flow_function(flow):
+        slot = asyncio.Semaphore(0)
+
+        async def check():
+            await flow.step("check", calls, "check")
+            slot.release()
+
         async def work():
             with suppress(asyncio.CancelledError):
-                await asyncio.gather(flow.step("book", calls, "book"), asyncio.sleep(0.05))  # sleep: outlasts "check"
+                await asyncio.gather(flow.step("book", calls, "book"), slot.acquire())
             await flow.step("log", calls, "log")
 
-        await in_group(flow.step("check", calls, "check"), work())
+        await in_group(check(), work())
 
     assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
     assert sorted(calls) == ["book", "check", "check", "log"]
@@ -472,19 +478,14 @@ def _batch(flow, calls):
 
 
 @pytest.mark.parametrize("call", [directly, in_a_task, gathered])
-@pytest.mark.parametrize("reads_other_task", [False, True])
-def test_step_after_waiting_for_a_batch_handles_its_errors(queue, clock, call, reads_other_task):
+@pytest.mark.parametrize("reads_a_result", [False, True])
+def test_step_after_waiting_for_a_batch_handles_its_errors(queue, clock, call, reads_a_result):
     calls = Calls(c=[Flaky()])
 
     async def flow_function(flow):
-        other = asyncio.create_task(flow.step("other", int))
-        heartbeat = asyncio.create_task(asyncio.Event().wait())
         await asyncio.wait(tasks := _batch(flow, calls))
-        if not heartbeat.done():
-            heartbeat.cancel()
-        if reads_other_task:
-            await asyncio.wait([other])
-            other.result()
+        if reads_a_result:
+            tasks[0].result()
         count = await call(flow.step("count", calls.__len__))
         return count, [each.result() for each in tasks]
 
@@ -494,17 +495,15 @@ def test_step_after_waiting_for_a_batch_handles_its_errors(queue, clock, call, r
 
 
 @pytest.mark.parametrize("call", [directly, in_a_task, asyncio.shield, waited_for])
-@pytest.mark.parametrize("return_when", [asyncio.ALL_COMPLETED, asyncio.FIRST_COMPLETED])
-def test_loop_over_the_results_of_asyncio_wait_handles_no_error_that_it_has_yet_to_read(
-    queue, clock, call, return_when
-):
+def test_loop_over_the_first_completed_tasks_handles_no_error_that_it_has_yet_to_read(queue, clock, call):
     calls = Calls(c=[Flaky()])
 
     async def flow_function(flow):
         pending = _batch(flow, calls)
-        await until_ended(*pending)
+        if not calls:  # so the first run gets the results together with the error
+            await until_ended(*pending)
         while pending:
-            done, pending = await asyncio.wait(pending, return_when=return_when)
+            done, pending = await asyncio.wait(pending, return_when=asyncio.FIRST_COMPLETED)
             for each in done:
                 await call(flow.step("index", calls, each.result().upper()))
                 await flow.step("log", int)
@@ -514,39 +513,101 @@ def test_loop_over_the_results_of_asyncio_wait_handles_no_error_that_it_has_yet_
     assert sorted(calls) == [*"ABCabcc"]
 
 
-@pytest.mark.parametrize("call", [directly, in_a_task])
-@pytest.mark.parametrize("slots", [1, 3])
-@pytest.mark.parametrize("joiner", ["creator", "helper task", "unread task", "sibling"])
-def test_step_after_the_join_of_a_queue_keeps_no_value_that_omits_the_retried_item(queue, clock, call, slots, joiner):
-    calls, counts = Calls(a=[Flaky()]), []
+class Barrier:
+    """Its methods are ways to wait for three workers without receiving their errors."""
 
-    async def flow_function(flow):
-        items, limit = asyncio.Queue(), asyncio.Semaphore(slots)
+    def __init__(self):
+        self.items, self.reports, self.has_ended = asyncio.Queue(), asyncio.Queue(), asyncio.Event()
+        self.condition, self.future = asyncio.Condition(), asyncio.Future()
+        for item in "abc":
+            self.items.put_nowait(item)
+
+    async def on_ended(self):
+        self.items.task_done()
+        self.reports.put_nowait(None)
+        if self.reports.qsize() == 3:
+            self.has_ended.set()
+            self.future.set_result(None)
+            async with self.condition:
+                self.condition.notify()
+
+    async def by_join(self, _workers):
+        await self.items.join()
+
+    async def by_event(self, _workers):
+        await self.has_ended.wait()
+
+    async def by_future(self, _workers):
+        await self.future
+
+    async def by_condition(self, _workers):
+        async with self.condition:
+            await self.condition.wait_for(self.has_ended.is_set)
+
+    async def by_queue(self, _workers):
+        for _ in range(3):
+            await self.reports.get()
+
+    async def by_polling(self, workers):
+        while not all(each.done() for each in workers):
+            await asyncio.sleep(0.001)  # sleep: polls
+
+    async def by_first_completed(self, workers):
+        while workers:
+            _, workers = await asyncio.wait(workers, return_when=asyncio.FIRST_COMPLETED)
+
+    async def by_unwrapped_wait(self, workers):
+        await asyncio.tasks.wait(workers)
+
+
+@pytest.mark.parametrize("way", [name for name in vars(Barrier) if name.startswith("by_")])
+@pytest.mark.parametrize("slots", [1, 3])
+@pytest.mark.parametrize("waiter", ["creator", "helper task", "unread task", "sibling"])
+def test_step_that_has_waited_for_the_workers_keeps_no_value_that_omits_the_retried_item(way, slots, waiter):
+    calls, counts, app = Calls(a=[Flaky()]), [], App("unused")
+
+    @app.workflow(max_attempts=3)
+    async def collect(flow):
+        barrier, limit = Barrier(), asyncio.Semaphore(slots)
 
         async def work():
             try:
                 async with limit:
-                    await flow.step("fetch", calls, await items.get())
+                    await flow.step("fetch", calls, await barrier.items.get())
             finally:
-                items.task_done()
+                await barrier.on_ended()
 
         async def count():
-            await {"helper task": in_a_task, "unread task": waited_for}.get(joiner, directly)(items.join())
-            counts.append(await call(flow.step("count", calls.__len__)))
+            wait = {"helper task": in_a_task, "unread task": waited_for}.get(waiter, directly)
+            await wait(getattr(barrier, way)(workers))
+            counts.append(await flow.step("count", calls.__len__))
 
-        for item in "abc":
-            items.put_nowait(item)
         workers = [asyncio.create_task(work()) for _ in range(3)]
-        await (in_a_task(count()) if joiner == "sibling" else count())
+        await (in_a_task(count()) if waiter == "sibling" else count())
         await asyncio.gather(*workers)
 
-    record = finish(Run(queue, flow_function), clock)
-    assert (record.state, counts) == (JobState.DEAD, [3])
-    assert "('count') ran after" in record.last_error
+    with app.testing(), pytest.raises(JobFailed, match=r"\('count'\) ran after"):
+        collect.enqueue().result(86_400)
+    assert counts == [3]
 
 
+def test_step_after_polling_a_variable_keeps_no_value_that_omits_the_retried_item(queue, clock):
+    calls = Calls(a=[Flaky()])
+
+    async def flow_function(flow):
+        ended = []
+        (fetching := asyncio.create_task(flow.step("fetch", calls, "a"))).add_done_callback(ended.append)
+        while not ended:
+            await asyncio.sleep(0.001)  # sleep: polls
+        await flow.step("count", calls.__len__)
+        await fetching
+
+    assert "('count') ran after" in finish(Run(queue, flow_function), clock).last_error
+
+
+@pytest.mark.parametrize("is_producer_slow", [False, True])
 @pytest.mark.parametrize("counts", [False, True])
-def test_window_of_tasks_handles_their_errors_only_with_a_step_after_its_end(queue, clock, counts):
+def test_window_of_tasks_is_retried_unless_a_step_follows_its_end(queue, clock, counts, is_producer_slow):
     calls = Calls(b=[Flaky()])
 
     async def fetch(item):
@@ -556,6 +617,8 @@ def test_window_of_tasks_handles_their_errors_only_with_a_step_after_its_end(que
     async def flow_function(flow):
         tasks, pending = [], set()
         for item in "abcde":
+            if is_producer_slow and len(calls) < 5:  # so each wait of the first run leaves no task pending
+                await until_ended(*pending)
             if len(pending) == 2:
                 _, pending = await asyncio.wait(pending, return_when=asyncio.FIRST_COMPLETED)
             tasks.append(asyncio.create_task(flow.step("fetch", fetch, item)))
@@ -566,8 +629,8 @@ def test_window_of_tasks_handles_their_errors_only_with_a_step_after_its_end(que
         await asyncio.gather(*tasks)
         await flow.sleep("pause", 1)
 
-    expected = (JobState.DEAD, [*"abcde"]) if counts else (JobState.COMPLETED, [*"abbcde"])
-    assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == expected
+    state = JobState.DEAD if counts else JobState.COMPLETED
+    assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (state, [*"abbcde"])
 
 
 @pytest.mark.parametrize("width", [1, 2])

@@ -400,7 +400,7 @@ def test_stored_deadline_counts_the_same_tasks_as_late(queue, clock, expire, fai
     calls, counts = Calls(**{item: [LookupError()] for item in failing}), []
 
     async def flow_function(flow):
-        lock, has_expired = asyncio.Lock(), asyncio.Event()
+        lock, slot = asyncio.Lock(), asyncio.Semaphore(0)
 
         async def process(item):
             async with lock:
@@ -409,13 +409,13 @@ def test_stored_deadline_counts_the_same_tasks_as_late(queue, clock, expire, fai
                 expire()
 
         async def straggle():
-            await has_expired.wait()
+            await slot.acquire()
             await flow.step("late", calls, "late")
 
         tasks = [*map(asyncio.create_task, [*map(process, "abc"), straggle()])]
         _, pending = await asyncio.wait(tasks, timeout=3600 if counts else SECS)
         counts.append(len(pending))
-        has_expired.set()
+        slot.release()
         await tasks[-1]
         await asyncio.gather(*tasks)
         await flow.sleep("pause", 1)

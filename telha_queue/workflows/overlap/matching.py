@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Container, Hashable
 
 from telha_queue.workflows.overlap.calls import Request
-from telha_queue.workflows.overlap.journal import Journal
 from telha_queue.workflows.overlap.own_steps import is_outdated
+from telha_queue.workflows.overlap.stretch import StretchReplay
 from telha_queue.workflows.overlap.waiting import Waiting
 from telha_queue.workflows.steps import Step
 
@@ -14,8 +14,8 @@ from telha_queue.workflows.steps import Step
 class Matching:
     """Compares stored steps with the waiting calls. `tasks` has the ids of the branches that have not ended."""
 
-    def __init__(self, journal: Journal, waiting: Waiting, tasks: Container[int]) -> None:
-        self._journal, self._waiting, self._tasks = journal, waiting, tasks
+    def __init__(self, replay: StretchReplay, waiting: Waiting, tasks: Container[int]) -> None:
+        self._replay, self._journal, self._waiting, self._tasks = replay, replay.journal, waiting, tasks
 
     def equal_call(self, key: Hashable, step: Step) -> Request | None:
         """Return the call with a step's name and arguments that may take it."""
@@ -28,7 +28,8 @@ class Matching:
         """A step goes to an equal call of another branch only if it is known not to be one of several."""
         call = request.call
         if step.caller in (call.caller, 0):
-            return not (self._journal.has_gap and is_outdated(step, request))
+            is_undecided = self._journal.has_gap and self._replay.following_stretch is None  # no retry has got past it
+            return not (is_undecided and is_outdated(step, request))
         if step.alike or call.is_alike or any(each.caller == call.caller for each in self._journal.steps(call.key)):
             return False
         return call.has_arguments or step.caller not in self._tasks

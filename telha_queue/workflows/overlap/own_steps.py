@@ -3,6 +3,9 @@
 Only the order between tasks is given up. If a task does anything else, a new step could repeat the work of its stored
 steps, or rely on work that they have undone. The new call therefore waits, and the run halts unless another task takes
 those steps, as in a pool. Unordered calls are exempt.
+
+A stored step ran before the retried one, so it is *outdated* if its call now has to wait for that. A task may have done
+so if another task, the end of one, or a new sleep has woken it since. A lock is exempt, because any order is valid.
 """
 
 from __future__ import annotations
@@ -25,7 +28,7 @@ def abandoned_step(journal: Journal, requests: Iterable[Request]) -> Step | None
 
 
 def is_outdated(step: Step, request: Request) -> bool:
-    """Whether a call now follows from a step of a later run, as when a helper task has run that for its creator."""
+    """Whether a call now follows a step of a later run."""
     number, lease = request.follows
     return step.caller != 0 and step.number < number and step.lease != lease and not request.is_unordered
 

@@ -234,8 +234,12 @@ class Running:
         replay, waiting = self._replay, self._waiting
         if isinstance(ready, Event):
             # If the main task waits for nothing else, no other order is possible.
-            if not self._branches.is_closed and (self._branches.tasks or waiting.requests or len(waiting.events) > 1):
+            is_alone = not (self._branches.tasks or waiting.requests or len(waiting.events) > 1 or replay.raised)
+            if not (self._branches.is_closed or is_alone):
                 self.is_after_event = replay.record_event(ready.key)
+            is_new_sleep = ready.is_timer and not (ready.is_timeout or replay.journal.has(ready.key))
+            if is_new_sleep and ready.starter is not None:
+                ready.starter.follows = self._branches.latest  # it may be polling for a retried step
             waiting.fire(ready)
             return
         del waiting.ready[ready]

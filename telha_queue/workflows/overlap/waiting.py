@@ -56,12 +56,13 @@ class Waiting:
 
     def thread_of(self, branch_id: int) -> Event | None:
         """Return a thread that a branch has started, and whose end it has not received."""
-        return next((each for each in self.events.values() if each.starter == branch_id and not each.is_timer), None)
+        threads = (each for each in self.events.values() if not each.is_timer)
+        return next((each for each in threads if each.starter is not None and each.starter.id == branch_id), None)
 
     def has_timeout_around(self, branch: Branch) -> bool:
         """Whether a branch, or one that it descends from, has started a timeout that has not ended."""
         starters = {each.starter for each in self.events.values() if each.is_timeout}
-        return any(each.id in starters for each in branch.lineage())
+        return not starters.isdisjoint(branch.lineage())
 
     def expired_around(self, branch: Branch) -> Event | None:
         """Return a timeout of a branch, or of one that it descends from, that has expired on entry and not fired."""
