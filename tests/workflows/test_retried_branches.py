@@ -548,10 +548,6 @@ class Barrier:
         for _ in range(3):
             await self.reports.get()
 
-    async def by_polling(self, workers):
-        while not all(each.done() for each in workers):
-            await asyncio.sleep(0.001)  # sleep: polls
-
     async def by_first_completed(self, workers):
         while workers:
             _, workers = await asyncio.wait(workers, return_when=asyncio.FIRST_COMPLETED)
@@ -589,6 +585,75 @@ def test_step_that_has_waited_for_the_workers_keeps_no_value_that_omits_the_retr
     with app.testing(), pytest.raises(JobFailed, match=r"\('count'\) ran after"):
         collect.enqueue().result(86_400)
     assert counts == [3]
+
+
+@pytest.mark.parametrize("way", ["all slots", "cancellation"])
+def test_step_that_the_end_of_the_work_causes_keeps_no_value_that_omits_the_retried_item(queue, clock, way):
+    calls = Calls(a=[Flaky()])
+
+    async def flow_function(flow):
+        slots = asyncio.Semaphore(2)
+
+        async def fetch(item):
+            async with slots:
+                await flow.step("fetch", calls, item)
+
+        async def report():
+            if way == "all slots":
+                await slots.acquire()
+                await slots.acquire()
+            else:
+                with suppress(asyncio.CancelledError):
+                    await asyncio.Event().wait()
+            await flow.step("count", calls.__len__)
+
+        *tasks, reporter = map(asyncio.create_task, [fetch("a"), fetch("b"), report()])
+        while way == "cancellation" and not all(each.done() for each in tasks):
+            await asyncio.sleep(0.001)  # sleep: polls
+        if way == "cancellation":
+            reporter.cancel()
+        await asyncio.gather(reporter, return_exceptions=True)
+        await asyncio.gather(*tasks)
+
+    assert "('count') ran after" in finish(Run(queue, flow_function), clock).last_error
+
+
+def test_item_that_waits_only_for_its_own_tasks_keeps_its_steps_behind_a_lock(queue, clock):
+    """A library does this within an agent's run."""
+    calls = Calls(a=[Flaky()])
+
+    async def flow_function(flow):
+        lock = asyncio.Lock()
+
+        async def fetch(item, results):
+            results.put_nowait(await flow.step("fetch", calls, item))
+
+        async def process(item):
+            async with lock, asyncio.TaskGroup() as group:
+                group.create_task(fetch(item, results := asyncio.Queue()))
+                await flow.step("save", calls, (await results.get()).upper())
+
+        for error in filter(None, await asyncio.gather(*map(process, "ab"), return_exceptions=True)):
+            raise error
+
+    assert (finish(Run(queue, flow_function), clock).state, calls) == (JobState.COMPLETED, [*"abBaA"])
+
+
+def test_step_that_is_stored_as_the_run_fails_keeps_the_sleep_before_it(queue, clock):
+    calls, runs = Calls(), []
+
+    async def flow_function(flow):
+        runs.append(is_failing := asyncio.Event())
+        other = asyncio.create_task(flow.step("other", is_failing.wait))
+        await asyncio.sleep(0.001 if len(runs) == 1 else 3600)  # sleep: only its stored event ends it in the retry
+        late = asyncio.create_task(flow.step("late", is_failing.wait))
+        await asyncio.to_thread(int)
+        is_failing.set()
+        if len(runs) == 1:
+            raise LookupError
+        await asyncio.gather(other, late, flow.step("last", calls, "last"))
+
+    assert (finish(Run(queue, flow_function), clock).state, calls) == (JobState.COMPLETED, ["last"])
 
 
 def test_step_after_polling_a_variable_keeps_no_value_that_omits_the_retried_item(queue, clock):

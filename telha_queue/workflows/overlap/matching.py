@@ -25,10 +25,11 @@ class Matching:
         return None
 
     def _belongs_to(self, step: Step, request: Request) -> bool:
-        """A step goes to an equal call of another branch only if it is known not to be one of several."""
+        """A step goes to its own caller unless it is outdated, and to another only if it is not one of several."""
         call = request.call
         if step.caller in (call.caller, 0):
-            is_undecided = self._journal.has_gap and self._replay.following_stretch is None  # no retry has got past it
+            # If steps follow the stretch, a retry has already accepted all its calls.
+            is_undecided = self._journal.has_gap and self._replay.following_stretch is None
             return not (is_undecided and is_outdated(step, request))
         if step.alike or call.is_alike or any(each.caller == call.caller for each in self._journal.steps(call.key)):
             return False

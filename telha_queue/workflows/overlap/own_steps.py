@@ -4,8 +4,9 @@ Only the order between tasks is given up. If a task does anything else, a new st
 steps, or rely on work that they have undone. The new call therefore waits, and the run halts unless another task takes
 those steps, as in a pool. Unordered calls are exempt.
 
-A stored step ran before the retried one, so it is *outdated* if its call now has to wait for that. A task may have done
-so if another task, the end of one, or a new sleep has woken it since. A lock is exempt, because any order is valid.
+A stored step ran before the retried one. It is therefore *outdated* if its call now comes after a wait that the retried
+step may have ended: for another task, an `asyncio.Event`, a queue, or a sleep that is not stored. A wait for a lock or
+a semaphore is exempt, because the task could as well have acquired it first.
 """
 
 from __future__ import annotations

@@ -13,12 +13,12 @@ from typing import Any, TypeVar
 
 from telha_queue.tasks import tracing
 from telha_queue.workflows.overlap.branches import Branches
-from telha_queue.workflows.overlap.calls import Branch, Event, Request, running_call
+from telha_queue.workflows.overlap.calls import Branch, Event, Interrupted, Request, running_call
 from telha_queue.workflows.overlap.equal_calls import equal_calls
 from telha_queue.workflows.overlap.hooks import BranchTask
 from telha_queue.workflows.overlap.replay import OverlappingReplay
 from telha_queue.workflows.overlap.storing import Storing
-from telha_queue.workflows.overlap.stretch import ONE_AT_A_TIME, Interrupted
+from telha_queue.workflows.overlap.stretch import ONE_AT_A_TIME
 from telha_queue.workflows.overlap.waiting import Waiting
 from telha_queue.workflows.replay import InvalidStep, Suspended
 from telha_queue.workflows.steps import Step
@@ -45,6 +45,8 @@ class Running:
         """Those that were cancelled after their steps had begun."""
         self.cancelled: set[Request] = set()
         """The running ones whose tasks were cancelled. No step begins until they have ended."""
+        self.timeouts: set[int] = set()
+        """The keys of those that have expired, at least since the last step was stored."""
         self.is_after_event = False
         """Whether a new event has begun this turn, and no step has been interrupted since."""
         self._in_caller: tuple[Request, int] | None = None
@@ -233,14 +235,7 @@ class Running:
         """Store and deliver the outcome of a function or an event."""
         replay, waiting = self._replay, self._waiting
         if isinstance(ready, Event):
-            # If the main task waits for nothing else, no other order is possible.
-            is_alone = not (self._branches.tasks or waiting.requests or len(waiting.events) > 1 or replay.raised)
-            if not (self._branches.is_closed or is_alone):
-                self.is_after_event = replay.record_event(ready.key)
-            is_new_sleep = ready.is_timer and not (ready.is_timeout or replay.journal.has(ready.key))
-            if is_new_sleep and ready.starter is not None:
-                ready.starter.follows = self._branches.latest  # it may be polling for a retried step
-            waiting.fire(ready)
+            self._deliver_event(ready)
             return
         del waiting.ready[ready]
         ready.call.is_spared |= self._branches.is_closed  # a retry must take the step even if it then loses a race
@@ -251,6 +246,20 @@ class Running:
         else:
             if not self._branches.is_closed:
                 self._deliver_step(ready, step)
+
+    def _deliver_event(self, event: Event) -> None:
+        replay, waiting, branches = self._replay, self._waiting, self._branches
+        # With nothing else to wait for, and no failed step that a retry would run, only one order is possible.
+        has_rivals = branches.tasks or waiting.requests or len(waiting.events) > 1 or replay.raised
+        if not replay.new_events:
+            self.timeouts.clear()
+        if has_rivals and not branches.is_closed:
+            self.is_after_event = replay.record_event(event.key)
+        if event.is_timeout:
+            self.timeouts.add(event.key)
+        elif event.is_timer and event.starter is not None and not replay.journal.has(event.key):
+            event.starter.follows = branches.main.latest  # it may be polling for a retried step
+        waiting.fire(event)
 
     async def deliver_error(self) -> None:
         """Record and deliver the error of the earliest call. If it is to be retried, the workflow does not see it."""

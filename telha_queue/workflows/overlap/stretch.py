@@ -9,7 +9,7 @@ from telha_queue.tasks.job import Job
 from telha_queue.tasks.output_writer import OutputWriter
 from telha_queue.workflows.checkpoints import Checkpoints
 from telha_queue.workflows.history import History
-from telha_queue.workflows.overlap.calls import MAIN_ID, FlowCall
+from telha_queue.workflows.overlap.calls import MAIN_ID, FlowCall, Interrupted
 from telha_queue.workflows.overlap.errors import RaisedErrors
 from telha_queue.workflows.overlap.journal import Identity, Journal, identity_of, key_of
 from telha_queue.workflows.overlap.timeouts import LastTimeouts
@@ -27,13 +27,6 @@ BEFORE_GAP = "asyncio events before a retry"
 """The name of a marker that has replaced a failed step, and has the events that came before that step."""
 WITHDRAWN = "asyncio timeouts to retry"
 """The name of a marker whose events are timers in earlier rows, which a replay must not fire."""
-
-
-class Interrupted(Exception):
-    """Stands for the error of a step that an event has cancelled. The workflow never sees it."""
-
-    def __init__(self, event: int) -> None:
-        self.event = event
 
 
 def withdraws_timers(step: Step) -> bool:
@@ -229,9 +222,10 @@ class StretchReplay(Replay):
         first = self.expected or step
         return StepMismatch(
             f"stored step {step.number} ({step.name!r}) ran after another step had failed, and may depend on that "
-            f"failure: in the retry, its task has omitted the call, or has first made or waited for a new one. Once "
-            f"the job has used its attempts and is dead, retry it with from_step={first.number}, or from an earlier "
-            f"step if that has been undone. That step and all later ones then run again"
+            f"failure: in the retry, its task has omitted the call, has made another call first, or has waited for "
+            f"the retried step. Once the job has used its attempts and is dead, retry it with "
+            f"from_step={first.number}, or from an earlier step if that has been undone. That step and all later ones "
+            f"then run again"
         )
 
     def _skip_open_step(self) -> None:

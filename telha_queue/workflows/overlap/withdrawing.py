@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from telha_queue.facade.batching import batches
+from telha_queue.workflows.overlap.calls import Interrupted
 from telha_queue.workflows.overlap.recording import RecordingReplay
-from telha_queue.workflows.overlap.stretch import BEFORE_GAP, WITHDRAWN, Interrupted, withdraws_timers
+from telha_queue.workflows.overlap.stretch import BEFORE_GAP, WITHDRAWN, withdraws_timers
 from telha_queue.workflows.steps import Step, read_steps
 
 

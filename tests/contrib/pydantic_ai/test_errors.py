@@ -32,7 +32,7 @@ from tests.contrib.pydantic_ai.support import Counted, Script, answering
 from tests.torture.agents.chat import final_items
 from tests.torture.agents.model_server import ModelServer
 from tests.torture.agents.worker import emit_text
-from tests.workflows.harness import Run, pass_turns
+from tests.workflows.harness import Calls, Run, pass_turns
 
 
 def http_error(status_code, category=None, **options):
@@ -427,3 +427,28 @@ def test_api_key_in_a_rejected_header_is_not_stored(place):
         stored = f"{handle.record().last_error} {[each.exception for each in handle.steps()] if job is chat else ''}"
     assert "check the API key" in stored
     assert "an-invented-key" not in stored
+
+
+def test_retry_keeps_the_step_after_an_agent_that_has_waited_for_the_failed_ones_slot():
+    app, calls = App("unused"), Calls(a=[LookupError()])
+    agent = Agent("test", name="reader", deps_type=str, capabilities=[TelhaDurability()])
+
+    @agent.tool
+    async def look(context: RunContext[str]) -> str:
+        return calls(context.deps)
+
+    @app.workflow
+    async def batch(flow: AsyncFlow) -> None:
+        slot = asyncio.Semaphore(1)
+
+        async def process(item):
+            async with slot:
+                await agent.run(item, deps=item)
+                await flow.step("save", calls, item.upper())
+
+        for error in filter(None, await asyncio.gather(*map(process, "abc"), return_exceptions=True)):
+            raise error
+
+    with app.testing():
+        batch.enqueue().result(86_400)
+    assert calls == [*"abBcCaA"]

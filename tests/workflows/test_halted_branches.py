@@ -1,0 +1,112 @@
+"""A run that is suspended or stopped ends, even if some of its tasks wait for others and never call the flow."""
+
+import asyncio
+from contextlib import suppress
+
+import pytest
+
+from telha_queue import App, JobState
+from telha_queue.workflows.overlap import turns
+from tests.workflows.harness import Run, finish, pass_turns_in_thread
+
+pytestmark = pytest.mark.quick
+
+
+@pytest.fixture(autouse=True)
+def unwinds_at_once(monkeypatch):
+    monkeypatch.setattr(turns, "UNWIND_SECS", 0)
+    monkeypatch.setattr(turns, "CLEAN_UP_SECS", 0.05)
+
+
+async def in_main_task(producer, items):
+    task = asyncio.create_task(producer)
+    return await items.get(), await task
+
+
+async def gathered(producer, items):
+    return await asyncio.gather(items.get(), producer, return_exceptions=True)
+
+
+async def polling(producer, items):
+    task = asyncio.create_task(producer)
+    while items.empty():
+        await asyncio.sleep(0.001)  # sleep: polls
+    return items.get_nowait(), await task
+
+
+async def ignoring_a_cancellation(producer, items):
+    task = asyncio.create_task(producer)
+    with suppress(asyncio.CancelledError):
+        return await items.get(), await task
+    return None
+
+
+CONSUMERS = [in_main_task, gathered, polling, ignoring_a_cancellation]
+
+
+@pytest.mark.parametrize("consume", CONSUMERS)
+def test_consumer_does_not_keep_its_producer_from_suspending(queue, clock, consume):
+    async def flow_function(flow):
+        async def produce():
+            await flow.sleep("pause", 1)
+            items.put_nowait(await flow.step("fetch", str, "a"))
+
+        items = asyncio.Queue()
+        return [*(await consume(produce(), items) or ())]
+
+    record = finish(run := Run(queue, flow_function, max_attempts=1), clock)
+    assert (record.state, run.result()) == (JobState.COMPLETED, ["a", None])
+
+
+@pytest.mark.parametrize("consume", CONSUMERS)
+def test_consumer_does_not_hide_a_mismatch(queue, clock, consume):
+    runs = []
+
+    async def flow_function(flow):
+        async def produce():
+            items.put_nowait(await flow.step("fetch", str, len(runs)))
+
+        runs.append(items := asyncio.Queue())
+        await consume(produce(), items)
+        await flow.sleep("pause", 1)
+
+    assert "StepMismatch" in finish(Run(queue, flow_function, max_attempts=1), clock).last_error
+
+
+def test_branch_restarts_a_workflow_whose_main_task_waits_for_it():
+    app = App("unused")
+
+    @app.workflow(max_attempts=1)
+    async def rounds(flow, number: int) -> int:
+        async def produce():
+            if number < 2:
+                await flow.restart(rounds.spec(number + 1))
+            items.put_nowait(number)
+
+        items = asyncio.Queue()
+        return (await in_main_task(produce(), items))[0]
+
+    with app.testing():
+        assert rounds.enqueue(0).result(60) == 2
+
+
+@pytest.mark.parametrize("is_in_task", [False, True])
+@pytest.mark.parametrize("is_stuck", [False, True])
+def test_clean_up_is_cancelled_only_after_its_own_time(queue, clock, monkeypatch, is_stuck, is_in_task):
+    monkeypatch.setattr(turns, "CLEAN_UP_SECS", 0.05 if is_stuck else 3600)
+    closed = []
+
+    async def close():
+        await (asyncio.Event().wait() if is_stuck and not closed else pass_turns_in_thread(200))
+        closed.append("closed")
+
+    async def flow_function(flow):
+        try:
+            await asyncio.gather(flow.sleep("pause", 1))
+        finally:
+            await (asyncio.create_task(close()) if is_in_task else close())
+
+    (run := Run(queue, flow_function, max_attempts=1)).run()
+    assert closed == ([] if is_stuck else ["closed"])
+    closed.append("suspended")
+    assert finish(run, clock).state is JobState.COMPLETED
