@@ -178,13 +178,15 @@ class TestHooks:
         assert observed(queue, clock, body) == ["late"] * 2
 
     @pytest.mark.parametrize("make_lock", [asyncio.Lock, asyncio.Semaphore, asyncio.BoundedSemaphore])
-    def test_acquire_lets_a_retry_keep_the_stored_step_behind_a_lock(self, queue, clock, make_lock):
+    def test_acquire_and_release_let_a_retry_keep_the_stored_step_behind_a_lock(self, queue, clock, make_lock):
         calls = Calls(a=[Flaky()])
 
         async def flow_function(flow):
             lock = make_lock()
 
             async def fetch(item):
+                async with lock:  # once released, it may be acquired again
+                    pass
                 async with lock:
                     await flow.step("fetch", calls, item)
 

@@ -2,20 +2,21 @@
 
 import asyncio
 from contextlib import suppress
+from contextvars import Context
 
 import pytest
 
 from telha_queue import App, JobState
-from telha_queue.workflows.overlap import turns
-from tests.workflows.harness import Run, finish, pass_turns_in_thread
+from telha_queue.workflows.overlap import unwinding
+from tests.workflows.harness import Run, finish, pass_turns, pass_turns_in_thread
 
 pytestmark = pytest.mark.quick
 
 
 @pytest.fixture(autouse=True)
 def unwinds_at_once(monkeypatch):
-    monkeypatch.setattr(turns, "UNWIND_SECS", 0)
-    monkeypatch.setattr(turns, "CLEAN_UP_SECS", 0.05)
+    monkeypatch.setattr(unwinding, "STUCK_SECS", 0)
+    monkeypatch.setattr(unwinding, "CLEAN_UP_SECS", 0.05)
 
 
 async def in_main_task(producer, items):
@@ -73,8 +74,13 @@ def test_consumer_does_not_hide_a_mismatch(queue, clock, consume):
     assert "StepMismatch" in finish(Run(queue, flow_function, max_attempts=1), clock).last_error
 
 
-def test_branch_restarts_a_workflow_whose_main_task_waits_for_it():
+@pytest.mark.parametrize("follows_failed_group", [False, True])
+def test_branch_restarts_a_workflow_whose_main_task_waits_for_it(follows_failed_group):
+    """On Python 3.11, a failed group leaves the task's count of cancellations at 1."""
     app = App("unused")
+
+    async def fail():
+        raise LookupError
 
     @app.workflow(max_attempts=1)
     async def rounds(flow, number: int) -> int:
@@ -83,6 +89,10 @@ def test_branch_restarts_a_workflow_whose_main_task_waits_for_it():
                 await flow.restart(rounds.spec(number + 1))
             items.put_nowait(number)
 
+        if follows_failed_group:
+            with suppress(ExceptionGroup):
+                async with asyncio.TaskGroup() as group:
+                    group.create_task(fail())
         items = asyncio.Queue()
         return (await in_main_task(produce(), items))[0]
 
@@ -93,7 +103,7 @@ def test_branch_restarts_a_workflow_whose_main_task_waits_for_it():
 @pytest.mark.parametrize("is_in_task", [False, True])
 @pytest.mark.parametrize("is_stuck", [False, True])
 def test_clean_up_is_cancelled_only_after_its_own_time(queue, clock, monkeypatch, is_stuck, is_in_task):
-    monkeypatch.setattr(turns, "CLEAN_UP_SECS", 0.05 if is_stuck else 3600)
+    monkeypatch.setattr(unwinding, "CLEAN_UP_SECS", 0.05 if is_stuck else 3600)
     closed = []
 
     async def close():
@@ -110,3 +120,45 @@ def test_clean_up_is_cancelled_only_after_its_own_time(queue, clock, monkeypatch
     assert closed == ([] if is_stuck else ["closed"])
     closed.append("suspended")
     assert finish(run, clock).state is JobState.COMPLETED
+
+
+def test_clean_up_may_wait_for_io_that_began_before_the_halt(queue, monkeypatch):
+    monkeypatch.setattr(unwinding, "CLEAN_UP_SECS", 3600)
+    closed = []
+
+    async def flow_function(flow):
+        has_replied = asyncio.Event()
+
+        async def connection():
+            await has_replied.wait()
+            closed.append("closed")
+
+        async def peer():
+            await pass_turns(200)
+            has_replied.set()
+
+        task = asyncio.create_task(connection())
+        try:
+            await flow.sleep("pause", 1)
+        finally:
+            await asyncio.gather(task, asyncio.create_task(peer(), context=Context()))
+
+    Run(queue, flow_function).run()
+    assert closed == ["closed"]
+
+
+def test_clean_up_that_has_ended_does_not_delay_the_suspension(queue, clock, monkeypatch):
+    monkeypatch.setattr(unwinding, "CLEAN_UP_SECS", 3600)
+
+    async def flow_function(flow):
+        async def produce():
+            try:
+                await flow.sleep("pause", 1)
+            finally:
+                await pass_turns_in_thread(10)
+            items.put_nowait("a")
+
+        items = asyncio.Queue()
+        await in_main_task(produce(), items)
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
