@@ -2,21 +2,19 @@
 
 import asyncio
 from contextlib import suppress
-from contextvars import Context
 
 import pytest
 
 from telha_queue import App, JobState
 from telha_queue.workflows.overlap import unwinding
-from tests.workflows.harness import Run, finish, pass_turns, pass_turns_in_thread
+from tests.workflows.harness import Calls, Run, finish, pass_turns_in_thread
 
 pytestmark = pytest.mark.quick
 
 
 @pytest.fixture(autouse=True)
-def unwinds_at_once(monkeypatch):
-    monkeypatch.setattr(unwinding, "STUCK_SECS", 0)
-    monkeypatch.setattr(unwinding, "CLEAN_UP_SECS", 0.05)
+def unwinds_soon(monkeypatch):
+    monkeypatch.setattr(unwinding, "UNWIND_SECS", 0.05)
 
 
 async def in_main_task(producer, items):
@@ -103,7 +101,7 @@ def test_branch_restarts_a_workflow_whose_main_task_waits_for_it(follows_failed_
 @pytest.mark.parametrize("is_in_task", [False, True])
 @pytest.mark.parametrize("is_stuck", [False, True])
 def test_clean_up_is_cancelled_only_after_its_own_time(queue, clock, monkeypatch, is_stuck, is_in_task):
-    monkeypatch.setattr(unwinding, "CLEAN_UP_SECS", 0.05 if is_stuck else 3600)
+    monkeypatch.setattr(unwinding, "UNWIND_SECS", 0.05 if is_stuck else 3600)
     closed = []
 
     async def close():
@@ -122,43 +120,28 @@ def test_clean_up_is_cancelled_only_after_its_own_time(queue, clock, monkeypatch
     assert finish(run, clock).state is JobState.COMPLETED
 
 
-def test_clean_up_may_wait_for_io_that_began_before_the_halt(queue, monkeypatch):
-    monkeypatch.setattr(unwinding, "CLEAN_UP_SECS", 3600)
-    closed = []
-
-    async def flow_function(flow):
-        has_replied = asyncio.Event()
-
-        async def connection():
-            await has_replied.wait()
-            closed.append("closed")
-
-        async def peer():
-            await pass_turns(200)
-            has_replied.set()
-
-        task = asyncio.create_task(connection())
-        try:
-            await flow.sleep("pause", 1)
-        finally:
-            await asyncio.gather(task, asyncio.create_task(peer(), context=Context()))
-
-    Run(queue, flow_function).run()
-    assert closed == ["closed"]
-
-
-def test_clean_up_that_has_ended_does_not_delay_the_suspension(queue, clock, monkeypatch):
-    monkeypatch.setattr(unwinding, "CLEAN_UP_SECS", 3600)
+def test_group_suspends_without_delay(queue, clock, monkeypatch):
+    monkeypatch.setattr(unwinding, "UNWIND_SECS", 3600)
 
     async def flow_function(flow):
         async def produce():
-            try:
-                await flow.sleep("pause", 1)
-            finally:
-                await pass_turns_in_thread(10)
+            await flow.sleep("pause", 1)
             items.put_nowait("a")
 
         items = asyncio.Queue()
-        await in_main_task(produce(), items)
+        async with asyncio.TaskGroup() as group:
+            group.create_task(produce())
+            return await items.get()
 
-    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    finish(run := Run(queue, flow_function), clock)
+    assert run.result() == "a"
+
+
+def test_loop_that_repeats_its_unwound_calls_ends(queue, clock):
+    calls = Calls(a=[ConnectionError()])
+
+    async def flow_function(flow):
+        while (await asyncio.gather(flow.step("fetch", calls, "a"), return_exceptions=True)) != ["a"]:
+            pass
+
+    assert (finish(Run(queue, flow_function), clock).state, calls) == (JobState.COMPLETED, ["a", "a"])
