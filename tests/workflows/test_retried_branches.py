@@ -548,6 +548,28 @@ class Barrier:
         for _ in range(3):
             await self.reports.get()
 
+    async def by_polling(self, _workers):
+        while not self.has_ended.is_set():
+            await asyncio.sleep(0.001)  # sleep: polls
+
+    async def by_polling_tasks(self, workers):
+        while not all(each.done() for each in workers):
+            await asyncio.sleep(0.05)  # sleep: polls
+
+    async def by_polling_with_timeouts(self, _workers):
+        while not self.has_ended.is_set():
+            await asyncio.wait([asyncio.Future()], timeout=0.001)
+
+    async def by_deadline(self, workers):
+        straggler = asyncio.create_task(asyncio.Event().wait())
+        while not self.has_ended.is_set():
+            await asyncio.wait([*workers, straggler], timeout=0.05)
+        straggler.cancel()
+
+    async def by_spinning(self, _workers):
+        while not self.has_ended.is_set():
+            await pass_turns(1)
+
     async def by_first_completed(self, workers):
         while workers:
             _, workers = await asyncio.wait(workers, return_when=asyncio.FIRST_COMPLETED)
@@ -656,18 +678,31 @@ def test_step_that_is_stored_as_the_run_fails_keeps_the_sleep_before_it(queue, c
     assert (finish(Run(queue, flow_function), clock).state, calls) == (JobState.COMPLETED, ["last"])
 
 
-def test_step_after_polling_a_variable_keeps_no_value_that_omits_the_retried_item(queue, clock):
+def test_heartbeat_keeps_its_steps_while_the_retried_step_holds_the_lock(queue, clock):
     calls = Calls(a=[Flaky()])
 
     async def flow_function(flow):
-        ended = []
-        (fetching := asyncio.create_task(flow.step("fetch", calls, "a"))).add_done_callback(ended.append)
-        while not ended:
-            await asyncio.sleep(0.001)  # sleep: polls
-        await flow.step("count", calls.__len__)
-        await fetching
+        lock, secs = asyncio.Lock(), 3600 if calls else 0.001
+        has_fetched = asyncio.Event()
 
-    assert "('count') ran after" in finish(Run(queue, flow_function), clock).last_error
+        async def fetch(item):
+            async with lock:
+                await flow.step("fetch", calls, item)
+            if item == "b":
+                has_fetched.set()
+
+        async def beat():
+            if "b" not in calls:  # so the stored beats come after the step behind the lock
+                await has_fetched.wait()
+            for item in "12":
+                await asyncio.sleep(secs)  # sleep: only its stored event ends it in the retry
+                await flow.step("beat", calls, item)
+
+        for error in filter(None, await asyncio.gather(fetch("a"), fetch("b"), beat(), return_exceptions=True)):
+            raise error
+        await flow.sleep("pause", 1)
+
+    assert (finish(Run(queue, flow_function), clock).state, calls) == (JobState.COMPLETED, [*"ab12a"])
 
 
 @pytest.mark.parametrize("is_producer_slow", [False, True])

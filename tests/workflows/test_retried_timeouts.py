@@ -39,6 +39,12 @@ async def with_timeout(awaitable, secs):
         return await awaitable
 
 
+async def held_timeout(secs):
+    """Wait for a slot in vain, so that a retry holds the timer."""
+    with suppress(TimeoutError):
+        await with_timeout(asyncio.Semaphore(0).acquire(), secs)
+
+
 async def with_anyio(awaitable, secs):
     with anyio.fail_after(secs):
         return await awaitable
@@ -588,7 +594,7 @@ def test_retried_step_does_not_pass_a_stored_thread_that_a_replay_would_wait_for
                 expire()
 
         async def read():
-            await asyncio.sleep(SECS)  # sleep: is held in the retry until it is due
+            await held_timeout(SECS)
             has_slept.set()
             await pass_turns_in_thread(2000)
             order.append(await flow.step("read", calls, "c"))
@@ -617,7 +623,7 @@ def test_timeout_does_not_expire_around_a_stored_step_behind_a_held_timer(queue,
             has_fetched.set()
 
         async def nap():
-            await asyncio.sleep(3600 if is_retry else SECS)  # sleep: is held in the retry
+            await held_timeout(3600 if is_retry else SECS)
             has_slept.set()
 
         async def timed():

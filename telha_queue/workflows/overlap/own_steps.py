@@ -5,7 +5,7 @@ steps, or rely on work that they have undone. The new call therefore waits, and 
 those steps, as in a pool. Unordered calls are exempt.
 
 A stored step ran before the retried one. It is therefore *outdated* if its call now comes after a wait that the retried
-step may have ended: for another task, an `asyncio.Event`, a queue, or a sleep that is not stored. A wait for a lock or
+step may have ended: for another task, an `asyncio.Event`, a queue, or a timer during that step. A wait for a lock or
 a semaphore is exempt, because the task could as well have acquired it first.
 """
 

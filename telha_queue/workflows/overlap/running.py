@@ -257,9 +257,7 @@ class Running:
             self.is_after_event = replay.record_event(event.key)
         if event.is_timeout:
             self.timeouts.add(event.key)
-        elif event.is_timer and event.starter is not None and not replay.journal.has(event.key):
-            event.starter.follows = branches.main.latest  # it may be polling for a retried step
-        waiting.fire(event)
+        branches.fire(event)
 
     async def deliver_error(self) -> None:
         """Record and deliver the error of the earliest call. If it is to be retried, the workflow does not see it."""
