@@ -636,3 +636,35 @@ def test_timeout_does_not_expire_around_a_stored_step_behind_a_held_timer(queue,
         await read_in_turn([process("a"), process("b"), nap(), timed()])
 
     assert (finish(Run(queue, flow_function), clock).state, counts) == (JobState.COMPLETED, [0, 0])
+
+
+def test_deadline_of_a_sibling_is_held_and_a_later_sleep_is_not(queue, clock, expire):
+    calls, counts = Calls(a=[LookupError()]), []
+
+    async def flow_function(flow):
+        lock, slot, is_retry = asyncio.Lock(), asyncio.Semaphore(0), bool(calls)
+
+        async def process(item):
+            async with lock:
+                await flow.step("fetch", calls, item)
+            if item == "b" and not is_retry:
+                expire()
+
+        async def report():
+            _, pending = await asyncio.wait([*tasks, asyncio.Future()], timeout=3600 if is_retry else SECS)
+            counts.append(len(pending))
+            slot.release()
+
+        async def beat():
+            if not is_retry:  # so its sleep is stored after the deadline
+                await slot.acquire()
+            await asyncio.sleep(3600 if is_retry else 0.001)  # sleep: an event
+            await flow.step("beat", calls, "beat")
+
+        tasks = [asyncio.create_task(process(item)) for item in "ab"]
+        await asyncio.gather(report(), beat())
+        await asyncio.gather(*tasks)
+        await flow.sleep("pause", 1)
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert (counts, calls) == ([1, 1, 1], ["a", "b", "beat", "a"])
