@@ -638,7 +638,7 @@ def test_timeout_does_not_expire_around_a_stored_step_behind_a_held_timer(queue,
     assert (finish(Run(queue, flow_function), clock).state, counts) == (JobState.COMPLETED, [0, 0])
 
 
-def test_deadline_of_a_sibling_is_held_and_a_later_sleep_is_not(queue, clock, expire):
+def test_deadline_of_a_sibling_counts_the_same_tasks_as_late(queue, clock, expire):
     calls, counts = Calls(a=[LookupError()]), []
 
     async def flow_function(flow):
@@ -656,9 +656,7 @@ def test_deadline_of_a_sibling_is_held_and_a_later_sleep_is_not(queue, clock, ex
             slot.release()
 
         async def beat():
-            if not is_retry:  # so its sleep is stored after the deadline
-                await slot.acquire()
-            await asyncio.sleep(3600 if is_retry else 0.001)  # sleep: an event
+            await slot.acquire()
             await flow.step("beat", calls, "beat")
 
         tasks = [asyncio.create_task(process(item)) for item in "ab"]
