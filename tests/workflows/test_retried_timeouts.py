@@ -666,3 +666,33 @@ def test_deadline_of_a_sibling_counts_the_same_tasks_as_late(queue, clock, expir
 
     assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
     assert (counts, calls) == ([1, 1, 1], ["a", "b", "beat", "a"])
+
+
+@pytest.mark.usefixtures("short_stall")
+def test_sleep_that_ended_after_a_held_deadline_is_late_again(queue, clock, expire):
+    calls, counts = Calls(a=[LookupError()]), []
+
+    async def flow_function(flow):
+        lock, slot, is_retry = asyncio.Lock(), asyncio.Semaphore(0), bool(calls)
+
+        async def process(item):
+            async with lock:
+                await flow.step("fetch", calls, item)
+            if item == "b" and not is_retry:
+                expire()
+
+        async def nap():
+            if not is_retry:  # so its sleep is stored after the deadline
+                await slot.acquire()
+            await asyncio.sleep(3600 if is_retry else 0.001)  # sleep: an event
+            await flow.step("log", int)
+
+        tasks = [*map(asyncio.create_task, [process("a"), process("b"), nap()])]
+        _, pending = await asyncio.wait(tasks, timeout=3600 if is_retry else SECS)
+        counts.append(len(pending))
+        slot.release()
+        await tasks[2]
+        await asyncio.gather(*tasks)
+
+    assert "('log') ran after" in finish(Run(queue, flow_function), clock).last_error
+    assert set(counts) == {1}
