@@ -3,9 +3,8 @@
 import asyncio
 import inspect
 import json
-from contextvars import Context
 
-from telha_queue import JobState, Scope
+from telha_queue import JobState, Scope, current_flow
 from telha_queue.testing import run_due
 from telha_queue.worker import JSON, task
 from telha_queue.workflows import CONTROL_TASKS, TaskSpec, read_steps, run_workflow, run_workflow_async, send_signal
@@ -48,12 +47,10 @@ async def pass_turns_in_thread(count):
     await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(count), loop).result())
 
 
-async def until_ended(*tasks):
-    """Wait for tasks as if they held a lock, and so without receiving their errors or depending on their steps."""
-    for each in tasks:
-        slot = asyncio.Semaphore(0)
-        each.add_done_callback(lambda _, slot=slot: slot.release(), context=Context())
-        await slot.acquire()
+async def in_first_run_after(*tasks):
+    """Make the first run store the next step after these tasks, without making that step depend on them."""
+    if current_flow().job.record.lease_generation == 1:
+        await asyncio.wait(tasks)
 
 
 class Run:

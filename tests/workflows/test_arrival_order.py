@@ -14,7 +14,7 @@ from telha_queue.workflows import retry_from
 from telha_queue.workflows.overlap import stored
 from tests.seed import SEED
 from tests.selection import scaled
-from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns, workflow_task
+from tests.workflows.harness import ACME, Calls, Run, finish, in_first_run_after, pass_turns, workflow_task
 from tests.workflows.item_steps import ItemSteps
 
 pytestmark = pytest.mark.usefixtures("short_stall")
@@ -289,19 +289,16 @@ def test_retry_does_not_wait_for_an_arrival_whose_error_was_withdrawn(queue, clo
     calls = Calls(a=[LookupError()])
 
     async def flow_function(flow):
-        has_arrived, slot = asyncio.Event(), asyncio.Semaphore(0)
+        has_arrived = asyncio.Event()
 
         async def first():
-            try:
-                await flow.step("fetch", calls, "a")
-            finally:
-                slot.release()
+            await flow.step("fetch", calls, "a")
             await has_arrived.wait()
             return "a"
 
         async def second():
             await flow.step("prepare", str)
-            await slot.acquire()
+            await in_first_run_after(tasks[0])
             await pass_turns(10)
             return await flow.step("fetch", calls, "b")
 

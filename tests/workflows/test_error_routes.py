@@ -9,7 +9,7 @@ import pytest
 from telha_queue import App
 from telha_queue.errors import JobFailed
 from telha_queue.worker import Permanent
-from tests.workflows.harness import until_ended
+from tests.workflows.harness import in_first_run_after
 
 pytestmark = pytest.mark.quick
 
@@ -29,7 +29,7 @@ async def finish(*awaitables):
 
 async def first_waiter(step, *, catches=False):
     async def sibling():
-        await until_ended(payment)
+        await in_first_run_after(payment)
         await step("next")
 
     payment = asyncio.create_task(returning_its_error(step("pay")) if catches else step("pay"))
@@ -43,7 +43,7 @@ async def first_waiter_of_a_caught_error(step):
 async def logging_callback(step):
     payment = asyncio.create_task(step("pay"))
     payment.add_done_callback(lambda task: task.exception())
-    await until_ended(payment)
+    await in_first_run_after(payment)
     await step("next")
     await payment
 
@@ -55,7 +55,7 @@ async def callback_with_a_lazy_argument(step):
 
     payment = asyncio.create_task(step("pay"))
     payment.add_done_callback(partial(lambda request, task: None, Request()))
-    await until_ended(payment)
+    await in_first_run_after(payment)
     await step("next")
     await payment
 
@@ -69,7 +69,7 @@ async def task_with_a_lazy_result(step):
     async def current_user():
         return User()
 
-    await until_ended(payment := asyncio.create_task(step("pay")))
+    await in_first_run_after(payment := asyncio.create_task(step("pay")))
     await asyncio.create_task(current_user())
     await step("next")
     await payment
@@ -77,7 +77,7 @@ async def task_with_a_lazy_result(step):
 
 async def later_task_of_a_group(step):
     async with asyncio.TaskGroup() as group:
-        await until_ended(payment := group.create_task(returning_its_error(step("pay"))))
+        await in_first_run_after(payment := group.create_task(returning_its_error(step("pay"))))
         group.create_task(step("next"))
     await finish(payment)
 
@@ -90,7 +90,7 @@ async def waiting_creator(step):
 
 async def end_of_a_group(step):
     async with asyncio.TaskGroup() as group:
-        await until_ended(payment := group.create_task(returning_its_error(step("pay"))))
+        await in_first_run_after(payment := group.create_task(returning_its_error(step("pay"))))
     await asyncio.gather(step("next"))
     await finish(payment)
 
@@ -122,7 +122,7 @@ async def task_of_a_callback(step):
 
     payment, reactions = asyncio.create_task(step("pay")), []
     payment.add_done_callback(compensate)
-    await until_ended(payment)
+    await in_first_run_after(payment)
     await finish(*reactions, payment)
 
 
@@ -233,12 +233,12 @@ def test_retry_does_not_run_a_step_whose_error_has_reached_the_next_one(program)
 def test_awaiter_of_a_gather_does_not_receive_an_error_that_the_gather_drops_later():
     async def program(step):
         async def pay_late():
-            await until_ended(batch)
+            await in_first_run_after(batch)
             await step("pay late")
 
         async def settle():
             await returning_its_error(batch)
-            await until_ended(late)
+            await in_first_run_after(late)
             await step("next")
 
         batch = asyncio.gather(step("pay"), late := asyncio.create_task(pay_late()))

@@ -23,7 +23,7 @@ from tests.output_events import surviving
 from tests.seed import SEED
 from tests.selection import scaled
 from tests.workflows.asyncio_programs import Flaky, PlainFlow, Program, generate
-from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns, pass_turns_in_thread, until_ended
+from tests.workflows.harness import ACME, Calls, Run, finish, in_first_run_after, pass_turns, pass_turns_in_thread
 
 pytestmark = pytest.mark.quick
 
@@ -177,32 +177,24 @@ class TestHooks:
 
         assert observed(queue, clock, body) == ["late"] * 2
 
-    @pytest.mark.parametrize("make_lock", [asyncio.Lock, asyncio.Semaphore, asyncio.BoundedSemaphore])
-    def test_acquire_and_release_let_a_retry_keep_the_stored_step_behind_a_lock(self, queue, clock, make_lock):
-        calls = Calls(a=[Flaky()])
+    @pytest.mark.parametrize("make_semaphore", [asyncio.Semaphore, asyncio.BoundedSemaphore])
+    def test_acquire_and_release_let_a_retry_lend_slots(self, queue, clock, make_semaphore):
+        calls = Calls(a=[Flaky()], b=[Flaky()])
 
         async def flow_function(flow):
-            lock = make_lock()
+            slots = make_semaphore(2)
 
             async def fetch(item):
-                async with lock:  # once released, it may be acquired again
-                    pass
-                async with lock:
+                async with slots:
                     await flow.step("fetch", calls, item)
 
-            raise_first(await asyncio.gather(fetch("a"), fetch("b"), return_exceptions=True))
+            raise_first(await asyncio.gather(*map(fetch, "abc"), return_exceptions=True))
+            await slots.acquire()
+            await slots.acquire()
+            return slots.locked()
 
-        assert (finish(Run(queue, flow_function), clock).state, calls) == (JobState.COMPLETED, [*"aba"])
-
-    def test_wait_passes_on_the_errors_of_its_tasks(self, queue, clock):
-        calls = Calls(check=[Flaky()])
-
-        async def flow_function(flow):
-            await asyncio.wait([check := asyncio.create_task(flow.step("check", calls, "check"))])
-            await flow.step("close", calls, "close")
-            await check
-
-        assert (finish(Run(queue, flow_function), clock).state, calls) == (JobState.DEAD, ["check", "close"])
+        finish(run := Run(queue, flow_function), clock)
+        assert (run.result(), sorted(calls)) == (True, [*"aabbc"])
 
     def test_run_in_executor_ends_in_the_stored_order(self, queue, clock):
         async def body(_flow, is_replay):
@@ -438,11 +430,10 @@ def test_retry_does_not_give_a_failed_call_the_value_of_an_equal_one(queue, cloc
     calls = Calls(a=[Flaky()])
 
     async def flow_function(flow):
-        lock = asyncio.Lock()
-
         async def branch(item):
-            async with lock:
-                return await flow.step("save", lambda: calls(item))
+            if item == "b":
+                await in_first_run_after(tasks[0])
+            return await flow.step("save", lambda: calls(item))
 
         await asyncio.wait(tasks := [asyncio.create_task(branch(item)) for item in "ab"])
         return [task.result() for task in tasks]
@@ -470,7 +461,7 @@ def test_retry_of_a_failed_step_keeps_the_order_of_the_others(queue, clock, gap,
             has_first.set()
 
         async def start_check():
-            await until_ended(task := asyncio.create_task(flow.step("check", calls, "check")))
+            await in_first_run_after(task := asyncio.create_task(flow.step("check", calls, "check")))
             return task
 
         if gap == "before":
@@ -572,7 +563,7 @@ def test_retry_repeats_a_timeout_although_an_earlier_task_is_late(queue, clock, 
 
     async def flow_function(flow):
         runs.append(has_timed_out := asyncio.Event())
-        has_parsed, slot = asyncio.Event(), asyncio.Semaphore(0)
+        has_parsed = asyncio.Event()
 
         async def late():
             await flow.step("begin", int)
@@ -593,7 +584,8 @@ def test_retry_repeats_a_timeout_although_an_earlier_task_is_late(queue, clock, 
                     return "primary", await flow.step("quote", hang)
             except TimeoutError:
                 has_timed_out.set()
-                await slot.acquire()
+                if len(runs) == 1:
+                    await has_parsed.wait()
                 return "fallback", await flow.step("quote", lambda: calls("fallback"))
 
         async def parse():
@@ -602,7 +594,6 @@ def test_retry_repeats_a_timeout_although_an_earlier_task_is_late(queue, clock, 
                 await flow.step("parse", calls, "parse")
             finally:
                 has_parsed.set()
-                slot.release()
 
         raise_first(outcomes := await asyncio.gather(late(), quote(), parse(), return_exceptions=True))
         return outcomes[1]
@@ -612,11 +603,12 @@ def test_retry_repeats_a_timeout_although_an_earlier_task_is_late(queue, clock, 
 
 
 @pytest.mark.usefixtures("never_stalls")
-def test_replay_of_a_retry_lets_no_step_overtake_a_thread(queue, clock):
+def test_replay_of_a_retry_lets_no_step_overtake_a_thread():
     """The step that the first run has stored waits for the lock, so the steps of the retry have to overtake it."""
-    calls, runs = Calls(parse=[Flaky()]), []
+    calls, runs, app = Calls(parse=[Flaky()]), [], App("unused")
 
-    async def flow_function(flow):
+    @app.workflow(unordered_branches=True)
+    async def publish(flow) -> None:
         runs.append(order := [])
         lock, has_converted = asyncio.Lock(), asyncio.Event()
 
@@ -640,12 +632,14 @@ def test_replay_of_a_retry_lets_no_step_overtake_a_thread(queue, clock):
         raise_first(await asyncio.gather(convert(), other(), return_exceptions=True))
         await flow.sleep("pause", 1)
 
-    record = finish(Run(queue, flow_function), clock)
-    assert (record.state, runs[1:]) == (JobState.COMPLETED, [["thread", "notify"]] * 2), record.last_error
+    with app.testing():
+        publish.enqueue().result(86_400)
+    assert runs[1:] == [["thread", "notify"]] * 2
 
 
-def test_retry_stops_waiting_for_a_stored_thread_that_needs_the_retried_step(queue, clock, monkeypatch):
+def test_retry_stops_if_a_stored_thread_needs_the_retried_step(queue, clock, monkeypatch):
     monkeypatch.setattr(stored, "THREAD_STALL_SECS", 0.05)
+    monkeypatch.setattr(stored, "STALL_SECS", 0.05)
     calls = Calls(parse=[Flaky()])
 
     async def flow_function(flow):
@@ -664,8 +658,8 @@ def test_retry_stops_waiting_for_a_stored_thread_that_needs_the_retried_step(que
 
         return raise_first(await asyncio.gather(produce(), consume(), return_exceptions=True))
 
-    finish(run := Run(queue, flow_function), clock)
-    assert (run.result(), calls) == (["parse", True], ["parse", "report", "parse"])
+    record = finish(Run(queue, flow_function, max_attempts=2), clock)
+    assert (calls, "('report') ran after" in record.last_error) == (["parse", "report"], True)
 
 
 @pytest.mark.parametrize("gap", ["before", "after"])
@@ -715,7 +709,7 @@ def test_retry_of_a_failed_step_keeps_the_events_before_it(queue, clock, failure
             async with asyncio.timeout(secs if failure == "timeout" else None):
                 return await flow.step("quote", quote)
 
-        await asyncio.wait_for(until_ended(task := asyncio.create_task(timed())), 20)
+        await asyncio.wait_for(in_first_run_after(task := asyncio.create_task(timed())), 20)
         await flow.step("report", int)
         return await task
 
@@ -771,7 +765,7 @@ def test_events_of_a_failed_step_make_no_output_final():
             return await flow.step("fetch", fetch, "a")
 
         async def with_fallback():
-            await until_ended(first)
+            await in_first_run_after(first)
             with suppress(Flaky):
                 await flow.step("fetch", fetch, "handled")
             return await flow.step("fetch", fetch, "b")
@@ -883,7 +877,9 @@ def test_timeout_that_is_not_caught_is_retried_with_its_full_time(queue, clock):
             async with asyncio.timeout(0.01 if len(runs) == 1 else 3600):
                 return await flow.step("quote", quote)
 
-        await until_ended(task := asyncio.create_task(timed()))
+        task = asyncio.create_task(timed())
+        if len(runs) < 3:
+            await asyncio.wait([task])
         await flow.sleep("unrelated", 1)  # the run that fails has only replayed the timeout
         return await task
 

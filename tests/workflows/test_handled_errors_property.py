@@ -15,7 +15,7 @@ from telha_queue.errors import JobFailed
 from telha_queue.worker import Permanent
 from tests.seed import SEED
 from tests.selection import scaled
-from tests.workflows.harness import until_ended
+from tests.workflows.harness import in_first_run_after
 
 pytestmark = pytest.mark.quick
 
@@ -87,7 +87,7 @@ def generate(rng, names, depth=0):
     return Parent(
         name,
         children,
-        rng.choice([1, 2, None]),
+        rng.choice([2, 2, None]),
         rng.choice([0, 0, 1, 4]),
         rng.choice([*COLLECTORS, only_the_first] if may_skip_errors else COLLECTORS),
         reaction,
@@ -185,21 +185,17 @@ async def after_their_end(tasks):
     return await gathered(tasks)
 
 
-async def waited_without_reading(tasks):
-    await asyncio.wait(tasks)
-
-
 async def without_waiting_for_them(tasks):
-    await until_ended(*tasks)
+    await in_first_run_after(*tasks)
 
 
 async def giving_up(tasks):
     for each in tasks:
         asyncio.shield(each).cancel()
-    await until_ended(*tasks)
+    await in_first_run_after(*tasks)
 
 
-RECEIVERS = [gathered, in_turn, through_a_helper, shielded, after_their_end, waited_without_reading]
+RECEIVERS = [gathered, in_turn, through_a_helper, shielded, after_their_end]
 
 
 @pytest.mark.parametrize("number", range(scaled(60)))

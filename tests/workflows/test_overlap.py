@@ -19,7 +19,7 @@ from telha_queue.worker import JSON, Permanent, Worker, task
 from telha_queue.workflows import retry_from, run_workflow_async
 from telha_queue.workflows.status import read_status
 from tests.polling import TIMEOUT_SECS, wait_until
-from tests.workflows.harness import ACME, Calls, Run, child, until_ended, workflow_task
+from tests.workflows.harness import ACME, Calls, Run, child, in_first_run_after, workflow_task
 
 
 class Tools(Calls):
@@ -323,7 +323,7 @@ def test_late_siblings_do_not_handle_the_errors_that_are_returned(queue, raises_
     tools = Tools(**{name: [Permanent()] for name in "adg"})
 
     async def body(flow):
-        semaphore = asyncio.Semaphore(1)
+        semaphore = asyncio.Semaphore(2)
 
         async def limited(names):
             async with semaphore:
@@ -372,13 +372,13 @@ def test_own_step_does_not_handle_an_error_that_no_task_has_read(queue, clock, h
     async def flow_function(flow):
         background = asyncio.create_task(tools.chain(flow, "bad"))
         await tools.chain(flow, "slow")
-        await until_ended(background)
+        await in_first_run_after(background)
         await flow.step("charge", lambda _: tools("charge"), next(inputs) * has_changed_input)
         return await background
 
     record = finish(run := Run(queue, flow_function), clock)
     assert tools.count("charge") == 1
-    assert "('charge') ran after another" in record.last_error if has_changed_input else run.result() == ["bad"]
+    assert "'charge' has a different input" in record.last_error if has_changed_input else run.result() == ["bad"]
 
 
 @pytest.mark.parametrize("has_later_task", [False, True])
@@ -488,7 +488,7 @@ async def _awaited(tasks):
 
 
 async def _asked_after_its_end(tasks):
-    await until_ended(tasks[0])
+    await asyncio.wait([tasks[0]])
     return [tasks[0].exception()]
 
 
@@ -498,22 +498,22 @@ async def _asked_after_its_end(tasks):
 def test_error_is_handled_by_any_task_that_reads_it_and_by_no_other(queue, errors_of, is_late, compensates):
     tools = Tools(pay=[Permanent()])
 
-    async def settle(flow, payment, slot):
+    async def settle(flow, payment):
         [error] = await errors_of([payment])
         if compensates and isinstance(error, Exception):
             await asyncio.gather(tools.chain(flow, "undo"))
-        slot.release()
         return error
 
-    async def sibling(flow, slot):
-        await slot.acquire()
+    async def sibling(flow, settling):
+        await in_first_run_after(settling)
         await tools.chain(flow, "other")
 
     async def order(flow):
-        payment, slot = asyncio.create_task(tools.chain(flow, "pay")), asyncio.Semaphore(0)
-        first_awaiter = asyncio.create_task(until_ended(payment))
-        await (until_ended(payment) if is_late else asyncio.sleep(0))  # sleep: one turn
-        error, *_ = await asyncio.gather(settle(flow, payment, slot), sibling(flow, slot), first_awaiter)
+        payment = asyncio.create_task(tools.chain(flow, "pay"))
+        first_awaiter = asyncio.create_task(asyncio.wait([payment]))
+        await (in_first_run_after(payment) if is_late else asyncio.sleep(0))  # sleep: one turn
+        settling = asyncio.create_task(settle(flow, payment))
+        error, *_ = await asyncio.gather(settling, sibling(flow, settling), first_awaiter)
         if isinstance(error, Exception):
             raise error
 
@@ -541,7 +541,7 @@ async def _caught_in_anyio_group(flow, tools, errors):
 
 async def _caught_and_awaited_later(flow, tools, errors):
     payment = asyncio.create_task(_caught(flow, tools, errors))
-    await asyncio.gather(tools.chain(flow, "slow"), until_ended(payment))
+    await asyncio.gather(tools.chain(flow, "slow"), asyncio.wait([payment]))
     await payment
 
 
@@ -571,7 +571,7 @@ def test_task_receives_the_error_of_one_that_it_has_gathered_without_awaiting(qu
 
     async def flow_function(flow):
         payment = start(tools.chain(flow, "pay"))
-        await asyncio.gather(tools.chain(flow, "slow"), until_ended(payment))
+        await asyncio.gather(tools.chain(flow, "slow"), asyncio.wait([payment]))
         await asyncio.gather(tools.chain(flow, "other"), tools.chain(flow, "more"))
         await payment
 

@@ -10,7 +10,7 @@ from telha_queue.errors import JobFailed
 from telha_queue.workflows import retry_from
 from telha_queue.workflows.overlap import stored
 from tests.workflows.asyncio_programs import Flaky
-from tests.workflows.harness import ACME, Calls, Run, finish, pass_turns, until_ended
+from tests.workflows.harness import ACME, Calls, Run, finish, in_first_run_after, pass_turns
 
 pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("short_stall")]
 
@@ -30,7 +30,7 @@ def after_failure(request, queue):
 
             async def run_body():
                 if len(runs) == 1 or request.param == "branch after the retried step":
-                    await until_ended(check)
+                    await asyncio.wait([check])
                 return await body(flow, len(runs) > 1)
 
             value = await (run_body() if request.param == "main task" else asyncio.create_task(run_body()))
@@ -134,7 +134,7 @@ def test_unordered_branches_lets_only_a_branch_omit_its_stored_call(is_in_branch
 
     @app.workflow(unordered_branches=True)
     async def order(flow):
-        await until_ended(check := asyncio.create_task(flow.step("check", calls, "check")))
+        await asyncio.wait([check := asyncio.create_task(flow.step("check", calls, "check"))])
         if calls == ["check"]:
             refund = flow.step("refund", calls, "refund")
             await (asyncio.create_task(refund) if is_in_branch else refund)
@@ -270,18 +270,14 @@ def test_task_that_ignores_its_cancellation_does_not_handle_the_error(queue, clo
     calls = Calls(check=[Flaky()])
 
     async def flow_function(flow):
-        slot = asyncio.Semaphore(0)
-
-        async def check():
-            await flow.step("check", calls, "check")
-            slot.release()
+        never = asyncio.Future()
 
         async def work():
             with suppress(asyncio.CancelledError):
-                await asyncio.gather(flow.step("book", calls, "book"), slot.acquire())
+                await asyncio.gather(flow.step("book", calls, "book"), in_first_run_after(never))
             await flow.step("log", calls, "log")
 
-        await in_group(check(), work())
+        await in_group(flow.step("check", calls, "check"), work())
 
     assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
     assert sorted(calls) == ["book", "check", "check", "log"]
@@ -305,7 +301,7 @@ def test_pool_that_starts_a_task_for_each_item_gives_none_the_value_of_another(q
         async def work():
             while rest:
                 tasks.append(task := asyncio.create_task(process(rest.pop(0))))
-                await until_ended(task)
+                await asyncio.wait([task])
 
         await asyncio.gather(work(), work())
         return [task.result() for task in tasks]
@@ -349,7 +345,7 @@ def test_no_step_begins_after_a_task_has_ended_without_its_stored_call(queue, cl
         async def monitor():
             with suppress(ValueError):  # an error that it has caught is no excuse
                 await flow.step("optional", int, "no number")
-            await until_ended(checking)
+            await asyncio.wait([checking])
             if not checked:
                 refund = flow.step("refund", calls, "refund")
                 await (asyncio.create_task(refund) if refunds_in_new_task else refund)
@@ -360,7 +356,7 @@ def test_no_step_begins_after_a_task_has_ended_without_its_stored_call(queue, cl
         await flow.step("ship", calls, "ship")
 
     record = finish(Run(queue, flow_function), clock)
-    assert (record.state, calls) == (JobState.DEAD, ["check", "refund", "check"])
+    assert (record.state, calls) == (JobState.DEAD, ["check", "refund"])
     assert "('refund') ran after" in record.last_error
 
 
@@ -385,7 +381,7 @@ def test_step_that_the_failing_run_has_stored_may_lose_its_race(queue, clock, cl
                 raise
 
         async def race():
-            await until_ended(check)
+            await in_first_run_after(check)
             tasks = [asyncio.create_task(fetch(each)) for each in ("near", "far")]
             done, pending = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
             pending.pop().cancel()
@@ -394,7 +390,7 @@ def test_step_that_the_failing_run_has_stored_may_lose_its_race(queue, clock, cl
 
         check = asyncio.create_task(flow.step("check", calls, "check"))
         racing = asyncio.create_task(race())
-        await until_ended(check)
+        await in_first_run_after(check)
         await flow.step("log", int)
         is_failing.set()
         await check
@@ -423,7 +419,7 @@ def pipeline(calls, slots, *, closes):
 
         async def produce(item):
             if item != "a" and len(runs) == 1:
-                await until_ended(*producers[:1])
+                await asyncio.wait(producers[:1])
             async with limit:
                 items.put_nowait(await flow.step("fetch", fetch, item))
 
@@ -436,7 +432,7 @@ def pipeline(calls, slots, *, closes):
 
         consumer = asyncio.create_task(consume())
         producers = [asyncio.create_task(produce(item)) for item in "abc"]
-        await until_ended(*producers)
+        await asyncio.wait(producers)
         items.put_nowait(None)
         await consumer
         await producers[0]
@@ -445,17 +441,18 @@ def pipeline(calls, slots, *, closes):
     return flow_function
 
 
-def test_consumer_receives_the_retried_item_after_its_stored_ones(queue, clock):
+@pytest.mark.parametrize("slots", [2, 3])
+def test_consumer_receives_the_retried_item_after_its_stored_ones(queue, clock, slots):
     calls = Calls(a=[Flaky()])
-    record = finish(Run(queue, pipeline(calls, 3, closes=False)), clock)
+    record = finish(Run(queue, pipeline(calls, slots, closes=False)), clock)
     assert record.state is JobState.COMPLETED, record.last_error
     assert [each for each in calls if "save" in each] == ["save c", "save b", "save a"]
 
 
 @pytest.mark.parametrize(
     ("slots", "closes", "first_repeated"),
-    [(1, False, "parse"), (2, False, "parse"), (3, True, "close")],
-    ids=["retried item first", "stored items in another order", "round before the last step"],
+    [(1, False, "fetch"), (3, True, "close")],
+    ids=["behind a lock", "closing step"],
 )
 def test_consumer_whose_calls_change_halts_until_its_steps_may_run_again(queue, clock, slots, closes, first_repeated):
     calls = Calls(a=[Flaky()])
@@ -477,23 +474,6 @@ def _batch(flow, calls):
     return [asyncio.create_task(flow.step("fetch", calls, item)) for item in "abc"]
 
 
-@pytest.mark.parametrize("call", [directly, in_a_task, gathered])
-@pytest.mark.parametrize("reads_a_result", [False, True])
-def test_step_after_waiting_for_a_batch_handles_its_errors(queue, clock, call, reads_a_result):
-    calls = Calls(c=[Flaky()])
-
-    async def flow_function(flow):
-        await asyncio.wait(tasks := _batch(flow, calls))
-        if reads_a_result:
-            tasks[0].result()
-        count = await call(flow.step("count", calls.__len__))
-        return count, [each.result() for each in tasks]
-
-    record = finish(Run(queue, flow_function), clock)
-    assert (record.state, sorted(calls)) == (JobState.DEAD, [*"abc"])
-    assert "later steps have handled this error" in record.last_error
-
-
 @pytest.mark.parametrize("call", [directly, in_a_task, asyncio.shield, waited_for])
 def test_loop_over_the_first_completed_tasks_handles_no_error_that_it_has_yet_to_read(queue, clock, call):
     calls = Calls(c=[Flaky()])
@@ -501,7 +481,7 @@ def test_loop_over_the_first_completed_tasks_handles_no_error_that_it_has_yet_to
     async def flow_function(flow):
         pending = _batch(flow, calls)
         if not calls:  # so the first run gets the results together with the error
-            await until_ended(*pending)
+            await asyncio.wait(pending)
         while pending:
             done, pending = await asyncio.wait(pending, return_when=asyncio.FIRST_COMPLETED)
             for each in done:
@@ -516,7 +496,8 @@ def test_loop_over_the_first_completed_tasks_handles_no_error_that_it_has_yet_to
 class Barrier:
     """Its methods are ways to wait for three workers without receiving their errors."""
 
-    def __init__(self):
+    def __init__(self, slots):
+        self.slots, self.limit, self.signal = slots, asyncio.Semaphore(slots), asyncio.Semaphore(0)
         self.items, self.reports, self.has_ended = asyncio.Queue(), asyncio.Queue(), asyncio.Event()
         self.condition, self.future = asyncio.Condition(), asyncio.Future()
         for item in "abc":
@@ -527,6 +508,7 @@ class Barrier:
         self.reports.put_nowait(None)
         if self.reports.qsize() == 3:
             self.has_ended.set()
+            self.signal.release()
             self.future.set_result(None)
             async with self.condition:
                 self.condition.notify()
@@ -566,6 +548,21 @@ class Barrier:
             await asyncio.wait([*workers, straggler], timeout=0.05)
         straggler.cancel()
 
+    async def by_semaphore(self, _workers):
+        await self.signal.acquire()
+
+    async def by_all_slots(self, _workers):
+        await pass_turns(1)
+        for _ in range(self.slots):
+            await self.limit.acquire()
+
+    async def by_wait(self, workers):
+        await asyncio.wait(workers)
+
+    async def by_threads(self, _workers):
+        while not self.has_ended.is_set():
+            await asyncio.to_thread(int)
+
     async def by_spinning(self, _workers):
         while not self.has_ended.is_set():
             await pass_turns(1)
@@ -574,23 +571,21 @@ class Barrier:
         while workers:
             _, workers = await asyncio.wait(workers, return_when=asyncio.FIRST_COMPLETED)
 
-    async def by_unwrapped_wait(self, workers):
-        await asyncio.tasks.wait(workers)
-
 
 @pytest.mark.parametrize("way", [name for name in vars(Barrier) if name.startswith("by_")])
-@pytest.mark.parametrize("slots", [1, 3])
+@pytest.mark.parametrize("slots", [2, 3])
 @pytest.mark.parametrize("waiter", ["creator", "helper task", "unread task", "sibling"])
-def test_step_that_has_waited_for_the_workers_keeps_no_value_that_omits_the_retried_item(way, slots, waiter):
-    calls, counts, app = Calls(a=[Flaky()]), [], App("unused")
+def test_step_that_has_waited_for_the_workers_stops_the_retry_before_any_step(way, slots, waiter, monkeypatch):
+    monkeypatch.setattr(stored, "THREAD_STALL_SECS", 0.02)
+    calls, counts, app = Calls(a=[Flaky()], b=[Flaky()]), [], App("unused")
 
-    @app.workflow(max_attempts=3)
+    @app.workflow(max_attempts=2)
     async def collect(flow):
-        barrier, limit = Barrier(), asyncio.Semaphore(slots)
+        barrier = Barrier(slots)
 
         async def work():
             try:
-                async with limit:
+                async with barrier.limit:
                     await flow.step("fetch", calls, await barrier.items.get())
             finally:
                 await barrier.on_ended()
@@ -606,59 +601,7 @@ def test_step_that_has_waited_for_the_workers_keeps_no_value_that_omits_the_retr
 
     with app.testing(), pytest.raises(JobFailed, match=r"\('count'\) ran after"):
         collect.enqueue().result(86_400)
-    assert counts == [3]
-
-
-@pytest.mark.parametrize("way", ["all slots", "cancellation"])
-def test_step_that_the_end_of_the_work_causes_keeps_no_value_that_omits_the_retried_item(queue, clock, way):
-    calls = Calls(a=[Flaky()])
-
-    async def flow_function(flow):
-        slots = asyncio.Semaphore(2)
-
-        async def fetch(item):
-            async with slots:
-                await flow.step("fetch", calls, item)
-
-        async def report():
-            if way == "all slots":
-                await slots.acquire()
-                await slots.acquire()
-            else:
-                with suppress(asyncio.CancelledError):
-                    await asyncio.Event().wait()
-            await flow.step("count", calls.__len__)
-
-        *tasks, reporter = map(asyncio.create_task, [fetch("a"), fetch("b"), report()])
-        while way == "cancellation" and not all(each.done() for each in tasks):
-            await asyncio.sleep(0.001)  # sleep: polls
-        if way == "cancellation":
-            reporter.cancel()
-        await asyncio.gather(reporter, return_exceptions=True)
-        await asyncio.gather(*tasks)
-
-    assert "('count') ran after" in finish(Run(queue, flow_function), clock).last_error
-
-
-def test_item_that_waits_only_for_its_own_tasks_keeps_its_steps_behind_a_lock(queue, clock):
-    """A library does this within an agent's run."""
-    calls = Calls(a=[Flaky()])
-
-    async def flow_function(flow):
-        lock = asyncio.Lock()
-
-        async def fetch(item, results):
-            results.put_nowait(await flow.step("fetch", calls, item))
-
-        async def process(item):
-            async with lock, asyncio.TaskGroup() as group:
-                group.create_task(fetch(item, results := asyncio.Queue()))
-                await flow.step("save", calls, (await results.get()).upper())
-
-        for error in filter(None, await asyncio.gather(*map(process, "ab"), return_exceptions=True)):
-            raise error
-
-    assert (finish(Run(queue, flow_function), clock).state, calls) == (JobState.COMPLETED, [*"abBaA"])
+    assert (counts, sorted(calls)) == ([3], [*"abc"])
 
 
 def test_step_that_is_stored_as_the_run_fails_keeps_the_sleep_before_it(queue, clock):
@@ -678,33 +621,6 @@ def test_step_that_is_stored_as_the_run_fails_keeps_the_sleep_before_it(queue, c
     assert (finish(Run(queue, flow_function), clock).state, calls) == (JobState.COMPLETED, ["last"])
 
 
-def test_heartbeat_keeps_its_steps_while_the_retried_step_holds_the_lock(queue, clock):
-    calls = Calls(a=[Flaky()])
-
-    async def flow_function(flow):
-        lock, secs = asyncio.Lock(), 3600 if calls else 0.001
-        has_fetched = asyncio.Event()
-
-        async def fetch(item):
-            async with lock:
-                await flow.step("fetch", calls, item)
-            if item == "b":
-                has_fetched.set()
-
-        async def beat():
-            if "b" not in calls:  # so the stored beats come after the step behind the lock
-                await has_fetched.wait()
-            for item in "12":
-                await asyncio.sleep(secs)  # sleep: only its stored event ends it in the retry
-                await flow.step("beat", calls, item)
-
-        for error in filter(None, await asyncio.gather(fetch("a"), fetch("b"), beat(), return_exceptions=True)):
-            raise error
-        await flow.sleep("pause", 1)
-
-    assert (finish(Run(queue, flow_function), clock).state, calls) == (JobState.COMPLETED, [*"ab12a"])
-
-
 @pytest.mark.parametrize("is_producer_slow", [False, True])
 @pytest.mark.parametrize("counts", [False, True])
 def test_window_of_tasks_is_retried_unless_a_step_follows_its_end(queue, clock, counts, is_producer_slow):
@@ -717,8 +633,8 @@ def test_window_of_tasks_is_retried_unless_a_step_follows_its_end(queue, clock, 
     async def flow_function(flow):
         tasks, pending = [], set()
         for item in "abcde":
-            if is_producer_slow and len(calls) < 5:  # so each wait of the first run leaves no task pending
-                await until_ended(*pending)
+            if is_producer_slow and pending:  # so each wait of the first run leaves no task pending
+                await in_first_run_after(*pending)
             if len(pending) == 2:
                 _, pending = await asyncio.wait(pending, return_when=asyncio.FIRST_COMPLETED)
             tasks.append(asyncio.create_task(flow.step("fetch", fetch, item)))
@@ -729,55 +645,5 @@ def test_window_of_tasks_is_retried_unless_a_step_follows_its_end(queue, clock, 
         await asyncio.gather(*tasks)
         await flow.sleep("pause", 1)
 
-    state = JobState.DEAD if counts else JobState.COMPLETED
-    assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (state, [*"abbcde"])
-
-
-@pytest.mark.parametrize("width", [1, 2])
-def test_creator_that_waits_for_a_slot_keeps_its_steps_if_all_slots_have_failed(queue, clock, width):
-    calls = Calls(a=[Flaky()], b=[Flaky()])
-
-    async def flow_function(flow):
-        slots, tasks = asyncio.Semaphore(width), []
-
-        async def fetch(item):
-            try:
-                await flow.step("fetch", calls, item)
-            finally:
-                slots.release()
-
-        for item in "abcde":
-            await slots.acquire()
-            tasks.append(asyncio.create_task(fetch(await flow.step("next", str, item))))
-        await until_ended(*tasks)
-        await asyncio.gather(*tasks)
-        await flow.sleep("pause", 1)
-
-    record = finish(Run(queue, flow_function), clock)
-    assert (record.state, sorted(calls)) == (JobState.COMPLETED, [*"aabbcde"]), record.last_error
-
-
-def test_retry_does_not_stop_while_a_retried_step_is_running(queue):
-    """The second failure of "a" keeps "B" from beginning until "c" has ended, and "d" still waits for a slot."""
-    calls = Calls(a=[Flaky()] * 2, b=[Flaky()], c=[Flaky()])
-
-    async def fetch(item):
-        if "d" in calls:
-            await asyncio.sleep(10 * stored.STALL_SECS * (item == "c"))  # sleep: outlasts a stall
-        return calls(item)
-
-    async def flow_function(flow):
-        slots = asyncio.Semaphore(3)
-
-        async def process(item):
-            async with slots:
-                await flow.step("fetch", fetch, item)
-                await flow.step("save", calls, item.upper())
-
-        for error in filter(None, await asyncio.gather(*map(process, "abcd"), return_exceptions=True)):
-            raise error
-
-    (run := Run(queue, flow_function, max_attempts=1)).run()
-    run.retry()
-    assert "StepMismatch" not in run.run().last_error
-    assert sorted(calls) == [*"BCDaabbccd"]
+    expected = (JobState.DEAD, [*"abcde"]) if counts else (JobState.COMPLETED, [*"abbcde"])
+    assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == expected

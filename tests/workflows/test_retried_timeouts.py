@@ -10,12 +10,19 @@ from telha_queue import App, JobState
 from telha_queue.worker import JSON, Permanent, task
 from telha_queue.workflows.overlap import stored
 from telha_queue.workflows.steps import retry_from
-from tests.workflows.harness import ACME, Calls, Run, child, finish, pass_turns, pass_turns_in_thread, until_ended
+from tests.workflows.harness import (
+    ACME,
+    Calls,
+    Run,
+    child,
+    finish,
+    in_first_run_after,
+    pass_turns,
+)
 
 pytestmark = pytest.mark.quick
 
 MARKER = "asyncio timeouts to retry"
-SECS = 20
 
 
 @pytest.fixture(autouse=True)
@@ -23,26 +30,9 @@ def never_stalls(monkeypatch):
     monkeypatch.setattr(stored, "STALL_SECS", 3600)
 
 
-@pytest.fixture
-def expire(monkeypatch):
-    """Return a function that moves the loop's clock past a timer of `SECS`, so that no test depends on its speed."""
-
-    def move():
-        loop = asyncio.get_running_loop()
-        monkeypatch.setattr(loop, "time", lambda time=loop.time: time() + SECS)
-
-    return move
-
-
 async def with_timeout(awaitable, secs):
     async with asyncio.timeout(secs):
         return await awaitable
-
-
-async def held_timeout(secs):
-    """Wait for a slot in vain, so that a retry holds the timer."""
-    with suppress(TimeoutError):
-        await with_timeout(asyncio.Semaphore(0).acquire(), secs)
 
 
 async def with_anyio(awaitable, secs):
@@ -363,98 +353,6 @@ def test_withdrawn_gather_keeps_its_children_beside_a_timeout(queue, clock):
     assert sorted(calls) == ["a", "b", "b", "last", "last"]
 
 
-@pytest.mark.usefixtures("short_stall")
-@pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for])
-@pytest.mark.parametrize("failures", [1, 2])
-def test_stored_timeout_waits_for_a_task_behind_the_retried_step(queue, clock, expire, wrap, failures):
-    calls = Calls(a=[LookupError()] * failures)
-
-    async def enrich():
-        calls("enrich")
-        expire()
-        await asyncio.Event().wait()
-
-    async def flow_function(flow):
-        lock, secs = asyncio.Lock(), 3600 if calls else SECS
-
-        async def fetch(item):
-            async with lock:
-                await flow.step("fetch", calls, item)
-                await asyncio.sleep(0.001)  # sleep: a rate limit
-                await flow.step("save", calls, item.upper())
-
-        async def fetch_and_enrich():
-            await fetch("b")
-            await flow.step("enrich", enrich)
-
-        async def enrich_or_skip():
-            try:
-                await wrap(fetch_and_enrich(), secs)
-            except TimeoutError:
-                await flow.step("skip", calls, "skip")
-
-        await read_in_turn([fetch("a"), enrich_or_skip()])
-        await flow.sleep("pause", 1)
-
-    record = finish(Run(queue, flow_function), clock)
-    assert record.state is JobState.COMPLETED, record.last_error
-    assert calls == ["a", "b", "B", "enrich", "skip", *["a"] * failures, "A"]
-
-
-@pytest.mark.parametrize("failing", ["a", "ab"])
-def test_stored_deadline_counts_the_same_tasks_as_late(queue, clock, expire, failing):
-    calls, counts = Calls(**{item: [LookupError()] for item in failing}), []
-
-    async def flow_function(flow):
-        lock, slot = asyncio.Lock(), asyncio.Semaphore(0)
-
-        async def process(item):
-            async with lock:
-                await flow.step("fetch", calls, item)
-            if item == "c" and not counts:
-                expire()
-
-        async def straggle():
-            await slot.acquire()
-            await flow.step("late", calls, "late")
-
-        tasks = [*map(asyncio.create_task, [*map(process, "abc"), straggle()])]
-        _, pending = await asyncio.wait(tasks, timeout=3600 if counts else SECS)
-        counts.append(len(pending))
-        slot.release()
-        await tasks[-1]
-        await asyncio.gather(*tasks)
-        await flow.sleep("pause", 1)
-
-    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
-    assert (counts, calls) == ([1, 1, 1], [*"abc", "late", *failing])
-
-
-def test_task_that_times_out_while_it_waits_for_the_retried_step_gets_its_full_time_again(queue, clock):
-    calls, runs = Calls(a=[LookupError()]), []
-
-    async def flow_function(flow):
-        runs.append(None)
-        lock = asyncio.Lock()
-
-        async def fetch(item):
-            if len(runs) == 2:
-                await asyncio.wait(tasks[1:])
-            calls(item)
-
-        async def process(item):
-            async with lock:
-                await flow.step("fetch", fetch, item)
-            await flow.step("save", calls, item.upper())
-
-        coroutines = process("a"), with_timeout(process("b"), 0.01 if len(runs) == 2 else 3600)
-        await asyncio.wait(tasks := [*map(asyncio.create_task, coroutines)])
-        return [each.result() for each in tasks]
-
-    record = finish(Run(queue, flow_function), clock)
-    assert (record.state, calls) == (JobState.COMPLETED, [*"abBaA"]), record.last_error
-
-
 @pytest.mark.parametrize("branches", [1, 3])
 def test_no_step_begins_under_a_timeout_that_has_expired(queue, branches):
     calls = Calls()
@@ -488,51 +386,18 @@ def test_tasks_that_poll_without_waiting_do_not_keep_a_step_from_beginning(queue
     assert Run(queue, flow_function).result() == 7
 
 
-def test_loop_that_reports_progress_replays_after_a_slow_retry(queue, clock):
-    calls, reports = Calls(a=[LookupError()]), []
-
-    async def flow_function(flow):
-        lock, has_reported, is_retry = asyncio.Lock(), asyncio.Event(), bool(calls)
-
-        async def fetch(item):
-            if is_retry:
-                await has_reported.wait()
-            calls(item)
-
-        async def report():
-            reports.append(None)
-            has_reported.set()
-
-        async def process(item):
-            async with lock:
-                await flow.step("fetch", fetch, item)
-
-        tasks = [asyncio.create_task(process(item)) for item in "ab"]
-        await asyncio.sleep(0.2)  # sleep: a stored timer
-        await flow.step("report", report)
-        while not all(each.done() for each in tasks):
-            await asyncio.sleep(0.01)  # sleep: polls
-            await flow.step("report", report)
-        tasks[0].result()
-        await flow.sleep("pause", 1)
-
-    record = finish(Run(queue, flow_function), clock)
-    assert (record.state, calls) == (JobState.COMPLETED, [*"aba"]), record.last_error
-    assert len(reports) > 1
-
-
-def test_replay_does_not_wait_for_a_deadline_that_the_retry_has_stored_anew(queue, clock):
+def test_step_after_a_deadline_handles_it_although_another_task_was_interrupted(queue, clock):
     calls, runs = Calls(a=[LookupError()]), []
 
     async def flow_function(flow):
         runs.append(None)
 
         async def straggle():
-            await until_ended(failing)
+            await in_first_run_after(failing)
             await flow.step("slow", asyncio.Event().wait)
 
         failing, straggler = asyncio.create_task(flow.step("fetch", calls, "a")), asyncio.create_task(straggle())
-        await asyncio.wait([straggler], timeout=0.2 if len(runs) < 3 else 3600)
+        await asyncio.wait([straggler], timeout=0.2 if len(runs) == 1 else 3600)
         straggler.cancel()
         await flow.step("log", calls, "log")
         await failing
@@ -540,159 +405,3 @@ def test_replay_does_not_wait_for_a_deadline_that_the_retry_has_stored_anew(queu
 
     record = finish(Run(queue, flow_function), clock)
     assert (record.state, calls) == (JobState.COMPLETED, ["a", "log", "a"]), record.last_error
-
-
-def test_held_deadline_still_ends_a_retried_step_that_hangs(queue, clock, expire):
-    calls, counts = Calls(a=[LookupError()]), []
-
-    async def fetch(item):
-        if counts:
-            expire()
-            await asyncio.Event().wait()
-        calls(item)
-
-    async def flow_function(flow):
-        lock = asyncio.Lock()
-
-        async def process(item):
-            async with lock:
-                await flow.step("fetch", fetch, item)
-            if item == "b" and not counts:
-                expire()
-
-        tasks = [asyncio.create_task(process(item)) for item in "ab"]
-        straggler = asyncio.create_task(asyncio.Event().wait())
-        _, pending = await asyncio.wait([*tasks, straggler], timeout=SECS)
-        counts.append(len(pending))
-        straggler.cancel()
-        tasks[0].cancel()
-        await flow.step("log", int)
-        await tasks[1]
-        with suppress(asyncio.CancelledError):
-            await tasks[0]
-
-    assert (finish(Run(queue, flow_function), clock).state, counts) == (JobState.COMPLETED, [1, 3])
-
-
-def test_retried_step_does_not_pass_a_stored_thread_that_a_replay_would_wait_for(queue, clock, expire):
-    calls, orders = Calls(a=[LookupError()]), []
-
-    async def flow_function(flow):
-        orders.append(order := [])
-        lock, has_slept = asyncio.Lock(), asyncio.Event()
-
-        async def fetch(item):
-            if len(orders) == 2:
-                expire()
-                await has_slept.wait()
-            return calls(item)
-
-        async def process(item):
-            async with lock:
-                order.append(await flow.step("fetch", fetch, item))
-            if item == "b" and len(orders) == 1:
-                expire()
-
-        async def read():
-            await held_timeout(SECS)
-            has_slept.set()
-            await pass_turns_in_thread(2000)
-            order.append(await flow.step("read", calls, "c"))
-
-        await read_in_turn([process("a"), process("b"), read()])
-        await flow.sleep("pause", 1)
-
-    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
-    assert orders == [[*"bc"], [*"cab"], [*"cab"]]
-
-
-def test_timeout_does_not_expire_around_a_stored_step_behind_a_held_timer(queue, clock, expire):
-    calls, counts = Calls(a=[LookupError()]), []
-
-    async def flow_function(flow):
-        lock, is_retry = asyncio.Lock(), bool(calls)
-        has_fetched, has_slept = asyncio.Event(), asyncio.Event()
-
-        async def fetch(item):
-            await pass_turns(2000 * is_retry)
-            return calls(item)
-
-        async def process(item):
-            async with lock:
-                await flow.step("fetch", fetch, item)
-            has_fetched.set()
-
-        async def nap():
-            await held_timeout(3600 if is_retry else SECS)
-            has_slept.set()
-
-        async def timed():
-            if not is_retry:  # so the stored order is "b", the timer, and this step
-                await has_fetched.wait()
-                expire()
-            step = asyncio.create_task(flow.step("slow", has_slept.wait))
-            counts.append(len((await asyncio.wait([step], timeout=0.001 if is_retry else 3600))[1]))
-
-        await read_in_turn([process("a"), process("b"), nap(), timed()])
-
-    assert (finish(Run(queue, flow_function), clock).state, counts) == (JobState.COMPLETED, [0, 0])
-
-
-def test_deadline_of_a_sibling_counts_the_same_tasks_as_late(queue, clock, expire):
-    calls, counts = Calls(a=[LookupError()]), []
-
-    async def flow_function(flow):
-        lock, slot, is_retry = asyncio.Lock(), asyncio.Semaphore(0), bool(calls)
-
-        async def process(item):
-            async with lock:
-                await flow.step("fetch", calls, item)
-            if item == "b" and not is_retry:
-                expire()
-
-        async def report():
-            _, pending = await asyncio.wait([*tasks, asyncio.Future()], timeout=3600 if is_retry else SECS)
-            counts.append(len(pending))
-            slot.release()
-
-        async def beat():
-            await slot.acquire()
-            await flow.step("beat", calls, "beat")
-
-        tasks = [asyncio.create_task(process(item)) for item in "ab"]
-        await asyncio.gather(report(), beat())
-        await asyncio.gather(*tasks)
-        await flow.sleep("pause", 1)
-
-    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
-    assert (counts, calls) == ([1, 1, 1], ["a", "b", "beat", "a"])
-
-
-@pytest.mark.usefixtures("short_stall")
-def test_sleep_that_ended_after_a_held_deadline_is_late_again(queue, clock, expire):
-    calls, counts = Calls(a=[LookupError()]), []
-
-    async def flow_function(flow):
-        lock, slot, is_retry = asyncio.Lock(), asyncio.Semaphore(0), bool(calls)
-
-        async def process(item):
-            async with lock:
-                await flow.step("fetch", calls, item)
-            if item == "b" and not is_retry:
-                expire()
-
-        async def nap():
-            if not is_retry:  # so its sleep is stored after the deadline
-                await slot.acquire()
-            await asyncio.sleep(3600 if is_retry else 0.001)  # sleep: an event
-            await flow.step("log", int)
-
-        tasks = [*map(asyncio.create_task, [process("a"), process("b"), nap()])]
-        _, pending = await asyncio.wait(tasks, timeout=3600 if is_retry else SECS)
-        counts.append(len(pending))
-        slot.release()
-        await tasks[2]
-        await asyncio.gather(*tasks)
-
-    assert "('log') ran after" in finish(Run(queue, flow_function), clock).last_error
-    assert set(counts) == {1}

@@ -1,9 +1,10 @@
-"""Tasks that share only locks are retried exactly: each repeats what it did, whatever its timers and its races."""
+"""Tasks that share only semaphores are retried exactly: each repeats what it did, whatever its timers and its races."""
 
 import asyncio
 import threading
 from collections import Counter, defaultdict
 from contextlib import suppress
+from contextvars import ContextVar
 from itertools import count
 from random import Random
 
@@ -16,11 +17,12 @@ from tests.workflows.harness import pass_turns
 
 pytestmark = pytest.mark.quick
 
-LEAVES = ["step", "step", "step", "flaky", "nap", "thread", "hang", "race", "gather"]
+LEAVES = ["step", "step", "step", "flaky", "flaky", "nap", "thread", "hang", "race", "gather"]
+_slots = ContextVar("slots", default=())
 
 
 def generate(rng, labels, first_lock=0):
-    """Return a task's actions, each a kind, a label and the actions within it. Locks are nested in one order."""
+    """Return a task's actions, each a kind, a label and the actions within it. Semaphores are nested in one order."""
     actions = []
     for _ in range(rng.randint(1, 3)):
         if first_lock < 2 and rng.random() < 0.5:
@@ -34,11 +36,13 @@ def generate(rng, labels, first_lock=0):
 class Program:
     def __init__(self, rng):
         labels = count()
-        self._rng, self._slots = rng, [rng.randint(1, 2), rng.randint(1, 2)]
-        self.tasks = [generate(rng, labels) for _ in range(rng.randint(2, 5))]
+        self._rng, self._slots = rng, [rng.randint(2, 3), rng.randint(2, 3)]
+        self.tasks = [generate(rng, labels) for _ in range(rng.randint(3, 9))]
         self._failures = defaultdict(lambda: rng.choice([1, 1, 2]))
         self._has_succeeded = False
         self.successes = Counter()
+        self.excess = 0
+        """By how many the holders of a semaphore with a running step have ever exceeded its slots."""
         self.runs = []
         """For each run, what each task has seen."""
         self.order = []
@@ -48,6 +52,7 @@ class Program:
         self._flow, self._locks = flow, [*map(asyncio.Semaphore, self._slots)]
         self.runs.append(traces := [[] for _ in self.tasks])
         self.order.append([])
+        self._running = [Counter(), Counter()]
         tasks = map(self._perform, self.tasks, traces)
         for error in filter(None, await asyncio.gather(*tasks, return_exceptions=True)):
             raise error
@@ -58,7 +63,9 @@ class Program:
         for kind, label, inner in actions:
             if kind == "lock":
                 async with self._locks[label]:
+                    token = _slots.set((*_slots.get(), (label, id(trace))))
                     await self._perform(inner, trace)
+                    _slots.reset(token)
             else:
                 trace.append((label, await getattr(self, f"_{kind}")(label)))
                 self.order[-1].append(label)
@@ -67,7 +74,12 @@ class Program:
         return await self._flow.step("work", self._work, label, is_flaky)
 
     async def _work(self, label, is_flaky):
+        for lock, holder in _slots.get():
+            self._running[lock][holder] += 1
+            self.excess = max(self.excess, len(+self._running[lock]) - self._slots[lock])
         await pass_turns(self._rng.choice([0, 5, 50, 500]))
+        for lock, holder in _slots.get():
+            self._running[lock][holder] -= 1
         if is_flaky and self._failures[label]:
             self._failures[label] -= 1
             raise LookupError(label)
@@ -117,6 +129,7 @@ def test_retries_and_their_replay_repeat_what_each_task_has_seen(number):
     with app.testing():
         workflow.enqueue().result(10**8)
     assert set(program.successes.values()) == {1}, program.tasks
+    assert program.excess == 0, program.tasks
     assert program.order[-1] == program.order[-2], program.tasks
     for traces in program.runs:
         for trace, last in zip(traces, program.runs[-1], strict=True):

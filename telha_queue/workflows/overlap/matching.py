@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Container, Hashable
 
-from telha_queue.workflows.overlap.calls import Request
-from telha_queue.workflows.overlap.own_steps import is_outdated
-from telha_queue.workflows.overlap.stretch import StretchReplay
+from telha_queue.workflows.overlap.calls import MAIN_ID, FlowCall, Request
+from telha_queue.workflows.overlap.journal import Journal, key_of
 from telha_queue.workflows.overlap.waiting import Waiting
 from telha_queue.workflows.steps import Step
 
@@ -14,8 +13,8 @@ from telha_queue.workflows.steps import Step
 class Matching:
     """Compares stored steps with the waiting calls. `tasks` has the ids of the branches that have not ended."""
 
-    def __init__(self, replay: StretchReplay, waiting: Waiting, tasks: Container[int]) -> None:
-        self._replay, self._journal, self._waiting, self._tasks = replay, replay.journal, waiting, tasks
+    def __init__(self, journal: Journal, waiting: Waiting, tasks: Container[int]) -> None:
+        self._journal, self._waiting, self._tasks = journal, waiting, tasks
 
     def equal_call(self, key: Hashable, step: Step) -> Request | None:
         """Return the call with a step's name and arguments that may take it."""
@@ -25,12 +24,10 @@ class Matching:
         return None
 
     def _belongs_to(self, step: Step, request: Request) -> bool:
-        """A step goes to its own caller unless it is outdated, and to another only if it is not one of several."""
+        """A step goes to an equal call of another branch only if it is known not to be one of several."""
         call = request.call
         if step.caller in (call.caller, 0):
-            # If steps follow the stretch, a retry has already accepted all its calls.
-            is_undecided = self._journal.has_gap and self._replay.following_stretch is None
-            return not (is_undecided and is_outdated(step, request))
+            return True
         if step.alike or call.is_alike or any(each.caller == call.caller for each in self._journal.steps(call.key)):
             return False
         return call.has_arguments or step.caller not in self._tasks
@@ -47,6 +44,15 @@ class Matching:
         """Whether a call has been stored for another branch, as when a pool shares out its items differently."""
         steps = self._journal.steps(request.call.key)
         return any(each.caller != request.call.caller and self._belongs_to(each, request) for each in steps)
+
+    def doubtful_step(self, call: FlowCall) -> Step | None:
+        """After a stall, return the first step whose work a call could repeat, because no other task will take it."""
+        for step in self._journal.steps():
+            is_orphan = step.caller not in self._tasks and step.caller != MAIN_ID
+            is_same_work = key_of(step) == call.key or (step.name == call.name and is_orphan)
+            if step.caller and (step.caller == call.caller or is_same_work):
+                return step
+        return None
 
     def changed_after_gap(self, step: Step) -> Request | None:
         """Return the call of the next step with another input, if a deploy must be the cause, and not the retry.

@@ -8,7 +8,6 @@ from typing import Any
 from telha_queue.workflows.inputs import Call
 from telha_queue.workflows.overlap.calls import MAIN_ID, FlowCall
 from telha_queue.workflows.overlap.equal_calls import TELL_APART
-from telha_queue.workflows.overlap.journal import EARLY
 from telha_queue.workflows.overlap.stretch import StretchReplay
 from telha_queue.workflows.replay import StepMismatch
 from telha_queue.workflows.steps import FEW_EVENTS, Step, has_input
@@ -55,7 +54,6 @@ class RecordingReplay(StretchReplay):
             self.job._write_rows([], resets_attempts=True)
         if step_type == "step" and self.is_in_stretch:  # it gets its number and its events when it ends
             return self._create(step_type, call.name, digest, arguments)
-        self._mark_if_early()
         events = () if step_type == "restart" else self._take_events(FEW_EVENTS)
         step = self._create(step_type, call.name, digest, arguments)
         return self._in_order(step, call, events) if self.is_in_stretch or events else step
@@ -63,14 +61,8 @@ class RecordingReplay(StretchReplay):
     def record_event(self, key: int) -> bool:
         """Store an event with the next step, unless stored steps come after it. Returns whether it will be stored."""
         if is_new := not self._is_before_stored_steps:
-            self._mark_if_early()
             self.new_events.append(key)
         return is_new
-
-    def _mark_if_early(self) -> None:
-        """Mark the new outcome that is recorded next as `EARLY`, if stored steps remain."""
-        if self.journal.has_gap and any(self.journal.steps()):
-            self.new_events.append(EARLY)
 
     @property
     def _is_before_stored_steps(self) -> bool:

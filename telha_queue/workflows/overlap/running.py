@@ -215,9 +215,16 @@ class Running:
             self.interrupted.append(request)
             if self.is_after_event:
                 self.is_after_event, request.interruption = False, Interrupted(self._waiting.last_fired)
-        if request.interruption is not None:  # like an error, a timeout that is not handled must not recur in a retry
-            self._replay.raised.add(request.interruption, request.branch)
+        if request.interruption is not None:
+            self._raise_interruption(request.interruption, request.branch)
         self._branches.wake()
+
+    def _raise_interruption(self, interruption: Interrupted, branch: Branch) -> None:
+        """Like an error, a timeout must not recur in a retry unless it is handled, as by the task that has set it."""
+        starter = self._waiting.last_starter or branch
+        if not any(each.branch is starter for each in self._waiting.new):
+            self._replay.raised.add(interruption, branch)
+            self._replay.raised.pass_on(branch, starter)
 
     @property
     def is_cancelling_in_caller(self) -> bool:
@@ -257,7 +264,7 @@ class Running:
             self.is_after_event = replay.record_event(event.key)
         if event.is_timeout:
             self.timeouts.add(event.key)
-        branches.fire(event)
+        waiting.fire(event)
 
     async def deliver_error(self) -> None:
         """Record and deliver the error of the earliest call. If it is to be retried, the workflow does not see it."""

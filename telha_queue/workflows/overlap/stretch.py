@@ -96,10 +96,6 @@ class StretchReplay(Replay):
         """Whether a step is stored among the next overlapping steps, and no call has taken it."""
         return self.journal.has(identity) or any(identity_of(each) == identity for each in self._ahead.copy())
 
-    def has_outcome(self, call: FlowCall) -> bool:
-        """Whether the stretch has a step left for a call, or its interruption."""
-        return self.journal.has(call.key) or bool(self._interruptions.get((call.key, call.caller)))
-
     def was_spared(self, call: FlowCall, *, is_unwinding: bool) -> bool:
         """Whether the stored step of a call went on after its task was cancelled. Release 0.7.0 did not record it."""
         self.read_stretch()
@@ -187,7 +183,7 @@ class StretchReplay(Replay):
         if any(each.caller == MAIN_ID for each in self.journal.steps()):
             return False
         has_steps_left = not self._ahead and self.expected is not None
-        if call.digest is not None and has_steps_left and not any(self.journal.owed_steps()):
+        if call.digest is not None and has_steps_left and self.journal.first_owed is None:
             return False  # those steps may belong to tasks that have yet to start
         with self.halting():
             self._end_stretch(f"reached {call.name!r}")
@@ -198,7 +194,7 @@ class StretchReplay(Replay):
             if not (self.raised or self.new_events):
                 raise self._open_step_mismatch(action)
             self._skip_open_step()
-        if not self.raised and (owed := next(self.journal.owed_steps(), None)) is not None:
+        if not self.raised and (owed := self.journal.first_owed) is not None:
             raise self.not_repeated(owed)
         is_expected = self.raised or self.journal.has_gap  # an error has changed the path
         if (left := next(self.journal.steps(), None)) is not None and not is_expected:
@@ -218,14 +214,13 @@ class StretchReplay(Replay):
         )
 
     def not_repeated(self, step: Step) -> StepMismatch:
-        """Return the error for a retry that omits or changes a call which came after the gap."""
+        """Return the error for a retry that does not make a stored call before it runs the failed step."""
         first = self.expected or step
         return StepMismatch(
             f"stored step {step.number} ({step.name!r}) ran after another step had failed, and may depend on that "
-            f"failure: in the retry, its task has omitted the call, has made another call first, or has waited for "
-            f"the retried step. Once the job has used its attempts and is dead, retry it with "
-            f"from_step={first.number}, or from an earlier step if that has been undone. That step and all later ones "
-            f"then run again"
+            f"failure: the retry does not call it until the failed step has ended, or does not call it at all. Once "
+            f"the job has used its attempts and is dead, retry it with from_step={first.number}, or from an earlier "
+            f"step if that has been undone. That step, all later ones and the failed step then run again"
         )
 
     def _skip_open_step(self) -> None:

@@ -22,6 +22,8 @@ class Waiting:
         """The requests whose functions have returned, and the events that are due, oldest first."""
         self.last_fired = 0
         """The key of the last event that has begun a turn."""
+        self.last_starter: Branch | None = None
+        """See `Event.starter`."""
 
     def __bool__(self) -> bool:
         return bool(self.requests or self.events)
@@ -59,6 +61,13 @@ class Waiting:
         threads = (each for each in self.events.values() if not each.is_timer)
         return next((each for each in threads if each.starter is not None and each.starter.id == branch_id), None)
 
+    def busy_branches(self) -> Iterator[Branch]:
+        """Yield those that wait for a step that has begun, a sleep or a thread."""
+        yield from (each.branch for each in self if each not in self.new)
+        for event in self.events.values():
+            if event.starter is not None and (event.is_sleep or not event.is_timer):
+                yield event.starter
+
     def has_timeout_around(self, branch: Branch) -> bool:
         """Whether a branch, or one that it descends from, has started a timeout that has not ended."""
         starters = {each.starter for each in self.events.values() if each.is_timeout}
@@ -74,9 +83,12 @@ class Waiting:
         """Remove an event, if it is present."""
         self.events.pop(event.key, None)
         self.ready.pop(event, None)
+        if event.handle is not None:
+            event.handle.cancel()
+            event.handle = None
 
     def fire(self, event: Event) -> None:
         """Begin a turn with an event."""
         self.forget(event)
-        self.last_fired = event.key
+        self.last_fired, self.last_starter = event.key, event.starter
         event.fire()

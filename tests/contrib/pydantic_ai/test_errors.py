@@ -429,8 +429,8 @@ def test_api_key_in_a_rejected_header_is_not_stored(place):
     assert "an-invented-key" not in stored
 
 
-def test_retry_keeps_the_step_after_an_agent_that_has_waited_for_the_failed_ones_slot():
-    app, calls = App("unused"), Calls(a=[LookupError()])
+def test_retry_keeps_the_step_after_an_agent_that_has_waited_for_a_failed_ones_slot():
+    app, calls = App("unused"), Calls(a=[LookupError()], b=[LookupError()])
     agent = Agent("test", name="reader", deps_type=str, capabilities=[TelhaDurability()])
 
     @agent.tool
@@ -439,16 +439,16 @@ def test_retry_keeps_the_step_after_an_agent_that_has_waited_for_the_failed_ones
 
     @app.workflow
     async def batch(flow: AsyncFlow) -> None:
-        slot = asyncio.Semaphore(1)
+        slot = asyncio.Semaphore(2)
 
         async def process(item):
             async with slot:
                 await agent.run(item, deps=item)
                 await flow.step("save", calls, item.upper())
 
-        for error in filter(None, await asyncio.gather(*map(process, "abc"), return_exceptions=True)):
+        for error in filter(None, await asyncio.gather(*map(process, "abcd"), return_exceptions=True)):
             raise error
 
     with app.testing():
         batch.enqueue().result(86_400)
-    assert calls == [*"abBcCaA"]
+    assert sorted(calls) == [*"ABCDaabbcd"]

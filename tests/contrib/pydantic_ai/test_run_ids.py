@@ -163,7 +163,7 @@ def test_random_program_keeps_its_ids_through_failures_and_replays(clock, seed):
                 for child in content:
                     await execute(flow, child)
             else:
-                limit, left = asyncio.Semaphore(1) if kind == "limit" else None, iter(content)
+                limit, left = asyncio.Semaphore(2) if kind == "limit" else None, iter(content)
                 if kind == "pool":
                     tasks = [asyncio.create_task(execute(flow, ("in turn", name, left))) for _ in range(2)]
                 else:

@@ -1,0 +1,241 @@
+"""A retry lends the slots that failed tasks hold, takes its stored steps, and then keeps within the limit."""
+
+import asyncio
+from contextlib import suppress
+
+import anyio
+import pytest
+
+from telha_queue import App, JobState
+from telha_queue.errors import JobFailed
+from telha_queue.workflows.overlap import unwinding
+from tests.workflows.asyncio_programs import Flaky
+from tests.workflows.harness import Calls, Run, finish, pass_turns
+
+pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("short_stall")]
+
+SECS = 20
+
+
+@pytest.fixture
+def expire(monkeypatch):
+    """Return a function that moves the loop's clock past a timer of `SECS`, so that no test depends on its speed."""
+
+    def move():
+        loop = asyncio.get_running_loop()
+        monkeypatch.setattr(loop, "time", lambda time=loop.time: time() + SECS)
+
+    return move
+
+
+def failing(items, times=1):
+    return Calls(**{item: [Flaky()] * times for item in items})
+
+
+async def all_then_raise(awaitables):
+    for outcome in await asyncio.gather(*awaitables, return_exceptions=True):
+        if isinstance(outcome, Exception):
+            raise outcome
+
+
+async def with_timeout(awaitable, secs):
+    async with asyncio.timeout(secs):
+        return await awaitable
+
+
+async def with_anyio(awaitable, secs):
+    with anyio.fail_after(secs):
+        return await awaitable
+
+
+async def each_acquires(slots, work, items):
+    async def limited(item):
+        async with slots:
+            await work(item)
+
+    await all_then_raise(map(limited, items))
+
+
+async def in_helper_tasks(slots, work, items):
+    await each_acquires(slots, lambda item: asyncio.create_task(work(item)), items)
+
+
+async def creator_acquires(slots, work, items):
+    async def releasing(item):
+        try:
+            await work(item)
+        finally:
+            slots.release()
+
+    tasks = []
+    for item in items:
+        await slots.acquire()
+        tasks.append(asyncio.create_task(releasing(item)))
+    await all_then_raise(tasks)
+
+
+async def callback_releases(slots, work, items):
+    tasks = []
+    for item in items:
+        await slots.acquire()
+        tasks.append(asyncio.create_task(work(item)))
+        tasks[-1].add_done_callback(lambda _: slots.release())
+    await all_then_raise(tasks)
+
+
+@pytest.mark.parametrize("limit", [each_acquires, in_helper_tasks, creator_acquires, callback_releases])
+@pytest.mark.parametrize("failures", [1, 2])
+def test_retried_items_keep_within_the_limit(queue, clock, limit, failures):
+    calls, sessions, sizes, runs = failing("abcefg", failures), set(), [], []
+
+    async def open_session(item):
+        sizes.append(len({*sessions, item}))
+        await pass_turns(10)
+        sessions.add(calls(item))
+
+    async def flow_function(flow):
+        async def work(item):
+            await flow.step("open", open_session, item)
+            await flow.step("close", sessions.remove, item)
+
+        runs.append(slots := asyncio.BoundedSemaphore(2))
+        await limit(slots, work, "abcdefgh")
+        await flow.sleep("pause", 1)
+        await slots.acquire()
+        await slots.acquire()
+        return slots.locked()
+
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), max(sizes), len(runs)) == (True, 2, failures + 2)
+    assert sorted(calls) == sorted("abcdefgh" + "abcefg" * failures)
+
+
+@pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for])
+def test_timeout_within_a_slot_does_not_count_the_wait_for_its_turn(queue, clock, expire, wrap):
+    calls = failing("abcd")
+
+    async def fetch(item):
+        if item == "a" and "e" in calls:
+            expire()
+            await pass_turns(10)
+        return calls(item)
+
+    async def flow_function(flow):
+        async def work(item):
+            await wrap(flow.step("fetch", fetch, item), SECS if item in "cd" else 3600)
+
+        await each_acquires(asyncio.Semaphore(2), work, "abcde")
+
+    assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
+    assert sorted(calls) == [*"aabbccdde"]
+
+
+def test_paused_holder_may_run_while_the_others_wait_for_its_lock(queue, clock):
+    calls = failing("abC")
+
+    async def flow_function(flow):
+        lock = asyncio.Lock()
+
+        async def work(item):
+            await flow.step("fetch", calls, item)
+            async with lock:
+                await flow.step("save", calls, item.upper())
+
+        await each_acquires(asyncio.Semaphore(2), work, "abc")
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert sorted(calls) == [*"ABCCaabbc"]
+
+
+@pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for])
+def test_handled_timeout_behind_the_failed_steps_recurs(queue, clock, expire, wrap):
+    calls = failing("ab")
+
+    async def enrich():
+        calls("enrich")
+        expire()
+        await asyncio.Event().wait()
+
+    async def flow_function(flow):
+        slots, secs = asyncio.Semaphore(2), 3600 if calls else SECS
+
+        async def fetch(item):
+            async with slots:
+                await flow.step("fetch", calls, item)
+                await asyncio.sleep(0.001)  # sleep: a rate limit
+            if item == "c":
+                await flow.step("enrich", enrich)
+
+        async def enrich_or_skip():
+            with suppress(TimeoutError):
+                await wrap(fetch("c"), secs)
+            await flow.step("skip", calls, "skip")
+
+        await all_then_raise([fetch("a"), fetch("b"), enrich_or_skip()])
+        await flow.sleep("pause", 1)
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert sorted(calls) == [*"aabbc", "enrich", "skip"]
+
+
+@pytest.mark.parametrize("is_sleep", [False, True])
+@pytest.mark.parametrize("limiter", [asyncio.Semaphore, anyio.CapacityLimiter])
+def test_stored_deadline_never_counts_a_stored_step_as_late(queue, clock, expire, monkeypatch, is_sleep, limiter):
+    monkeypatch.setattr(unwinding, "UNWIND_SECS", 0.05)
+    calls, seen = failing("ab"), []
+
+    async def flow_function(flow):
+        slots, secs = limiter(2), 3600 if calls else SECS
+
+        async def process(item):
+            async with slots:
+                await flow.step("fetch", calls, item)
+            if item == "c" and not seen:
+                expire()
+
+        async def report():
+            await (asyncio.sleep(secs) if is_sleep else asyncio.wait([asyncio.Future()], timeout=secs))  # sleep: event
+            seen.append(tasks[2].done())
+            await flow.step("log", int)
+
+        tasks = [asyncio.create_task(process(item)) for item in "abc"]
+        await all_then_raise([*tasks, report()])
+
+    record = finish(Run(queue, flow_function, max_attempts=2), clock)
+    assert all(seen)
+    assert record.state is (JobState.COMPLETED if limiter is asyncio.Semaphore else JobState.DEAD)
+
+
+@pytest.mark.parametrize("make_lock", [asyncio.Lock, lambda: asyncio.Semaphore(1)])
+def test_lock_is_not_lent_because_the_failed_task_has_read_what_it_protects(make_lock):
+    calls, totals, app = failing("a"), [0], App("unused")
+
+    @app.workflow(max_attempts=2)
+    async def add(flow) -> None:
+        async def work(item):
+            total = await flow.step("read", lambda _: totals[-1], item)
+            await flow.step("write", lambda value: totals.append(calls(item) and value), total + 1)
+
+        await each_acquires(make_lock(), work, "ab")
+
+    with app.testing():
+        with pytest.raises(JobFailed, match="ran after another step had failed"):
+            (handle := add.enqueue()).result(86_400)
+        assert totals == [0, 1]
+        handle.retry(from_step=1)
+        handle.result(86_400)
+    assert totals == [0, 1, 2, 3]
+
+
+@pytest.mark.parametrize("make_lock", [asyncio.Lock, lambda: asyncio.Semaphore(1), lambda: anyio.CapacityLimiter(1)])
+def test_unordered_branches_lets_the_retried_step_run_first(make_lock):
+    calls, app = failing("a"), App("unused")
+
+    @app.workflow(unordered_branches=True)
+    async def fetch(flow) -> None:
+        await each_acquires(make_lock(), lambda item: flow.step("fetch", calls, item), "abc")
+        await flow.sleep("pause", 1)
+
+    with app.testing():
+        fetch.enqueue().result(86_400)
+    assert calls == [*"abca"]
