@@ -4,6 +4,8 @@ import asyncio
 import inspect
 import json
 
+import anyio
+
 from telha_queue import JobState, Scope, current_flow
 from telha_queue.testing import run_due
 from telha_queue.worker import JSON, task
@@ -45,6 +47,16 @@ async def pass_turns_in_thread(count):
     """Run a thread that ends once the loop has made this many passes."""
     loop = asyncio.get_running_loop()
     await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(count), loop).result())
+
+
+async def with_timeout(awaitable, secs):
+    async with asyncio.timeout(secs):
+        return await awaitable
+
+
+async def with_anyio(awaitable, secs):
+    with anyio.fail_after(secs):
+        return await awaitable
 
 
 async def in_first_run_after(*tasks):

@@ -2,6 +2,7 @@
 
 import asyncio
 from contextlib import suppress
+from contextvars import Context
 
 import anyio
 import pytest
@@ -10,7 +11,7 @@ from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
 from telha_queue.workflows.overlap import unwinding
 from tests.workflows.asyncio_programs import Flaky
-from tests.workflows.harness import Calls, Run, finish, pass_turns
+from tests.workflows.harness import Calls, Run, finish, pass_turns, with_anyio, with_timeout
 
 pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("short_stall")]
 
@@ -36,16 +37,6 @@ async def all_then_raise(awaitables):
     for outcome in await asyncio.gather(*awaitables, return_exceptions=True):
         if isinstance(outcome, Exception):
             raise outcome
-
-
-async def with_timeout(awaitable, secs):
-    async with asyncio.timeout(secs):
-        return await awaitable
-
-
-async def with_anyio(awaitable, secs):
-    with anyio.fail_after(secs):
-        return await awaitable
 
 
 async def each_acquires(slots, work, items):
@@ -110,7 +101,14 @@ def test_retried_items_keep_within_the_limit(queue, clock, limit, failures):
     assert sorted(calls) == sorted("abcdefgh" + "abcefg" * failures)
 
 
-@pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for])
+async def racing_a_sleep(awaitable, secs):
+    task, deadline = asyncio.create_task(awaitable), asyncio.create_task(asyncio.sleep(secs))  # sleep: a deadline
+    await asyncio.wait([task, deadline], return_when=asyncio.FIRST_COMPLETED)
+    deadline.cancel()
+    return task.result()
+
+
+@pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for, racing_a_sleep])
 def test_timeout_within_a_slot_does_not_count_the_wait_for_its_turn(queue, clock, expire, wrap):
     calls = failing("abcd")
 
@@ -128,6 +126,67 @@ def test_timeout_within_a_slot_does_not_count_the_wait_for_its_turn(queue, clock
 
     assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
     assert sorted(calls) == [*"aabbccdde"]
+
+
+@pytest.mark.parametrize("limit", [each_acquires, creator_acquires])
+@pytest.mark.parametrize("make_inner", [asyncio.Lock, lambda: asyncio.Semaphore(2)])
+def test_holder_keeps_its_turn_while_it_waits_for_an_inner_limit(queue, clock, limit, make_inner):
+    calls, sessions, sizes = failing("abcdefgh"), set(), []
+
+    async def open_session(item):
+        sessions.add(calls(item))
+        sizes.append(len(sessions))
+
+    async def save(item):
+        await pass_turns(500)
+        sessions.remove(item)
+
+    async def flow_function(flow):
+        inner = make_inner()
+
+        async def work(item):
+            await flow.step("open", open_session, item)
+            async with inner:
+                await flow.step("save", save, item)
+
+        await limit(asyncio.Semaphore(3), work, "abcdefghi")
+
+    assert (finish(Run(queue, flow_function), clock).state, max(sizes)) == (JobState.COMPLETED, 3)
+
+
+def test_slot_that_a_helper_task_has_acquired_is_not_lent(queue, clock):
+    """Its user could not be paused, so the retried steps would exceed the limit."""
+    calls = failing("abc")
+
+    async def flow_function(flow):
+        slots = asyncio.Semaphore(2)
+
+        async def work(item):
+            await asyncio.create_task(slots.acquire())
+            try:
+                await flow.step("fetch", calls, item)
+            finally:
+                slots.release()
+
+        await all_then_raise(map(work, "abcd"))
+
+    record = finish(Run(queue, flow_function, max_attempts=2), clock)
+    assert "The failed step is 'fetch': " in record.last_error
+    assert sorted(calls) == [*"abcd"]
+
+
+def test_slot_is_lent_although_other_jobs_hold_the_rest(queue, clock):
+    calls = failing("ab")
+
+    async def flow_function(flow):
+        async with (slots := asyncio.Semaphore(2)):  # as an earlier job would
+            pass
+        if calls:
+            await asyncio.create_task(slots.acquire(), context=Context())
+        await each_acquires(slots, lambda item: flow.step("fetch", calls, item), "abc")
+
+    assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
+    assert sorted(calls) == [*"aabbc"]
 
 
 def test_paused_holder_may_run_while_the_others_wait_for_its_lock(queue, clock):

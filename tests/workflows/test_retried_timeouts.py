@@ -3,7 +3,6 @@
 import asyncio
 from contextlib import suppress
 
-import anyio
 import pytest
 
 from telha_queue import App, JobState
@@ -18,6 +17,8 @@ from tests.workflows.harness import (
     finish,
     in_first_run_after,
     pass_turns,
+    with_anyio,
+    with_timeout,
 )
 
 pytestmark = pytest.mark.quick
@@ -28,16 +29,6 @@ MARKER = "asyncio timeouts to retry"
 @pytest.fixture(autouse=True)
 def never_stalls(monkeypatch):
     monkeypatch.setattr(stored, "STALL_SECS", 3600)
-
-
-async def with_timeout(awaitable, secs):
-    async with asyncio.timeout(secs):
-        return await awaitable
-
-
-async def with_anyio(awaitable, secs):
-    with anyio.fail_after(secs):
-        return await awaitable
 
 
 async def with_own_error(awaitable, secs):

@@ -216,13 +216,13 @@ class Running:
             if self.is_after_event:
                 self.is_after_event, request.interruption = False, Interrupted(self._waiting.last_fired)
         if request.interruption is not None:
-            self._raise_interruption(request.interruption, request.branch)
+            self._record_timeout(request.interruption, request.branch)
         self._branches.wake()
 
-    def _raise_interruption(self, interruption: Interrupted, branch: Branch) -> None:
-        """Like an error, a timeout must not recur in a retry unless it is handled, as by the task that has set it."""
+    def _record_timeout(self, interruption: Interrupted, branch: Branch) -> None:
+        """Like an error, a timeout recurs in a retry only if it is handled. The task that has set it receives it."""
         starter = self._waiting.last_starter or branch
-        if not any(each.branch is starter for each in self._waiting.new):
+        if not any(each.branch is starter for each in self._waiting.new):  # or else it has already handled it
             self._replay.raised.add(interruption, branch)
             self._replay.raised.pass_on(branch, starter)
 

@@ -1,8 +1,8 @@
-"""Lends the slots of a semaphore while a retry takes its stored steps, and restores the limit afterwards.
+"""Lends the slots of a semaphore while a retry replays its stored steps, and restores the limit afterwards.
 
 A failed task has released its slot, but in the retry it keeps that while it waits to run its step again. The later
 tasks could then not make their stored calls. No step runs at that time, so there may be more holders than slots.
-Releases repay what was lent. Until they have, only as many holders as there are slots may run new steps.
+Releases repay what was lent. Until they have, only as many holders as there are slots go on; the others are *paused*.
 
 A lock, or a semaphore with one slot, is never lent. It may protect state that the failed task has already read.
 """
@@ -11,12 +11,16 @@ from __future__ import annotations
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from weakref import WeakSet
 
-from telha_queue.workflows.overlap.calls import Branch, Event, Request
+from telha_queue.workflows.overlap.calls import MAIN_ID, Branch, Event, Request
 from telha_queue.workflows.overlap.waiting import Waiting
+
+_with_several_slots: WeakSet[asyncio.Semaphore] = WeakSet()
+"""One run cannot count the slots, because other jobs may hold some."""
 
 
 @dataclass(slots=True)
@@ -31,39 +35,26 @@ class _Use:
     """The holders that have acquired it again, and so take a slot for each of their tasks."""
     lent: int = 0
     size: int = 0
-    """The number of slots, while some are lent."""
-    admitted: set[Branch | None] = field(default_factory=set)
-    """The holders that may run new steps meanwhile."""
+    """While some slots are lent, how many the run had before."""
+    admitted: set[Branch] = field(default_factory=set)
+    paused: set[Branch] = field(default_factory=set)
 
-    @property
-    def can_lend(self) -> bool:
-        if any(self.holders.get(each) == each.tasks_created for each in self.waiters):
-            return False  # it is taking every slot, to wait for the other holders
-        size = self.taken - self.lent
-        return bool(self.waiters) and size > 1 and (not self.lent or size == self.size)  # or another job has got a slot
-
-    def within_slot(self, branch: Branch) -> list[Branch]:
-        """Return a branch and its creators, up to the holder of its slot. The list is empty if it has none."""
-        lineage: list[Branch] = []
-        for each in branch.lineage():
-            if each in self.holders:
-                return lineage if lineage and each in self.spawners else [*lineage, each]
-            lineage.append(each)
-        return []
-
-    def holder_of(self, branch: Branch) -> Branch | None:
-        return next(reversed(self.within_slot(branch)), None)
+    def holder_of(self, branch: Branch | None) -> Branch | None:
+        """Return the task within whose slot a branch runs, which may be the branch itself."""
+        child = None
+        while branch is not None and branch not in self.holders:
+            child, branch = branch, branch.parent
+        return child if child is not None and branch in self.spawners else branch
 
 
 class Slots:
-    """The semaphores of one run."""
+    """The semaphores of one run. `tasks` has the ids of the branches that have not ended."""
 
-    def __init__(self, waiting: Waiting) -> None:
-        self._waiting = waiting
+    def __init__(self, waiting: Waiting, tasks: Container[int]) -> None:
+        self._waiting, self._tasks = waiting, tasks
         self._uses: defaultdict[asyncio.Semaphore, _Use] = defaultdict(_Use)
         self._lent: dict[asyncio.Semaphore, _Use] = {}
-        self.paused: set[Branch] = set()
-        """The branches whose calls wait for their turn within a slot. Their timers do not count that time."""
+        self._paused_timers: set[Event] = set()
 
     @contextmanager
     def acquiring(self, semaphore: asyncio.Semaphore, branch: Branch) -> Iterator[None]:
@@ -78,6 +69,8 @@ class Slots:
             use.waiters.discard(branch)
         use.taken += 1
         use.holders[branch] = branch.tasks_created
+        if use.taken == 1 and not semaphore.locked():
+            _with_several_slots.add(semaphore)
 
     def repays(self, semaphore: asyncio.Semaphore, branch: Branch) -> bool:
         """Record that a branch releases a slot, and return whether that was a lent one, which must not become free."""
@@ -96,33 +89,54 @@ class Slots:
 
     def lend(self) -> bool:
         """Give each full semaphore one more slot, and return whether there was any."""
-        full = [(semaphore, use) for semaphore, use in self._uses.items() if use.can_lend]
+        full = [(semaphore, use) for semaphore, use in self._uses.items() if self._can_lend(semaphore, use)]
         for semaphore, use in full:
             use.size, use.lent, self._lent[semaphore] = use.taken - use.lent, use.lent + 1, use
             semaphore.release()
         return bool(full)
 
+    def _can_lend(self, semaphore: asyncio.Semaphore, use: _Use) -> bool:
+        size = use.taken - use.lent
+        if not use.waiters or size < (1 if semaphore in _with_several_slots else 2):
+            return False
+        if use.lent and size != use.size:  # the last lent slot has gone to another job
+            return False
+        if not all(map(self._is_alive, use.holders)):  # nothing shows which task has that slot now, so none could pause
+            return False
+        # A holder that asks again without having started a task is taking every slot, to wait for the others.
+        return all(use.holders.get(each) != each.tasks_created for each in use.waiters)
+
+    def _is_alive(self, branch: Branch) -> bool:
+        return branch.id == MAIN_ID or branch.id in self._tasks
+
     def admit(self, requests: list[Request], restart: Callable[[Event], None]) -> list[Request]:
-        """Return the new calls that are within the limits, and restart the timers that were paused for them."""
-        if not (self._lent or self.paused):
+        """Return the new calls whose holders may go on, and restart the timers of those that were paused."""
+        if not (self._lent or self._paused_timers):
             return requests
-        were_paused, self.paused = self.paused, set()
+        timers = [each for each in self._waiting.events.values() if each.is_timer]
+        were_paused, self._paused_timers = self._paused_timers, set()
         for use in self._lent.values():
             requests = [*self._admit_to(use, requests)]
-        resumed = were_paused - self.paused
-        for event in self._waiting.events.values() if resumed else ():
-            if event.is_timer and event.starter in resumed:
-                restart(event)
+            self._paused_timers.update(each for each in timers if use.holder_of(each.starter) in use.paused)
+        for timer in timers:
+            if timer in were_paused and timer not in self._paused_timers:
+                restart(timer)
         return requests
 
     def _admit_to(self, use: _Use, requests: list[Request]) -> Iterator[Request]:
-        """A holder loses its place while it waits for something else, such as a lock that a paused holder has."""
         holders = [use.holder_of(each.branch) for each in requests]
-        use.admitted &= {*holders, *map(use.holder_of, self._waiting.busy_branches())}
+        use.admitted = {each for each in use.admitted if self._is_alive(each) and use.holder_of(each) is each}
+        if use.admitted.isdisjoint([*holders, *map(use.holder_of, self._waiting.busy_branches())]):
+            use.admitted.clear()  # they may all be waiting for a paused holder, as for its lock
+        use.paused.clear()
         for request, holder in zip(requests, holders, strict=True):
             if holder is not None and len(use.admitted) < use.size:
                 use.admitted.add(holder)
             if holder is None or holder in use.admitted:
                 yield request
             else:
-                self.paused.update(use.within_slot(request.branch))
+                use.paused.add(holder)
+
+    def is_paused(self, event: Event) -> bool:
+        """Whether it is a timer within the slot of a paused holder."""
+        return event in self._paused_timers

@@ -215,12 +215,14 @@ class StretchReplay(Replay):
 
     def not_repeated(self, step: Step) -> StepMismatch:
         """Return the error for a retry that does not make a stored call before it runs the failed step."""
-        first = self.expected or step
+        first, failed = self.expected or step, self._history.failed
+        cause = "" if failed is None else f". The failed step is {failed.name!r}: {failed.error}"
         return StepMismatch(
             f"stored step {step.number} ({step.name!r}) ran after another step had failed, and may depend on that "
             f"failure: the retry does not call it until the failed step has ended, or does not call it at all. Once "
             f"the job has used its attempts and is dead, retry it with from_step={first.number}, or from an earlier "
-            f"step if that has been undone. That step, all later ones and the failed step then run again"
+            f"step if that has been undone. That step, all later ones and the failed step then run again. If the "
+            f"order of the steps does not matter, declare the workflow with unordered_branches=True instead{cause}"
         )
 
     def _skip_open_step(self) -> None:
