@@ -3,13 +3,14 @@
 import asyncio
 from contextlib import suppress
 from contextvars import Context
+from functools import partial
 
 import anyio
 import pytest
 
 from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
-from telha_queue.workflows.overlap import unwinding
+from telha_queue.workflows.overlap import stored, unwinding
 from tests.workflows.asyncio_programs import Flaky
 from tests.workflows.harness import Calls, Run, finish, pass_turns, with_anyio, with_timeout
 
@@ -108,7 +109,15 @@ async def racing_a_sleep(awaitable, secs):
     return task.result()
 
 
-@pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for, racing_a_sleep])
+async def checked_after_a_sleep(awaitable, secs):
+    task = asyncio.create_task(awaitable)
+    task.add_done_callback(partial(lambda sleeper, _: sleeper.cancel(), asyncio.current_task()))
+    with suppress(asyncio.CancelledError):
+        await asyncio.sleep(secs)  # sleep: a deadline
+    return task.result()
+
+
+@pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for, racing_a_sleep, checked_after_a_sleep])
 def test_timeout_within_a_slot_does_not_count_the_wait_for_its_turn(queue, clock, expire, wrap):
     calls = failing("abcd")
 
@@ -189,21 +198,69 @@ def test_slot_is_lent_although_other_jobs_hold_the_rest(queue, clock):
     assert sorted(calls) == [*"aabbc"]
 
 
-def test_paused_holder_may_run_while_the_others_wait_for_its_lock(queue, clock):
+@pytest.mark.parametrize("has_heartbeat", [False, True])
+def test_paused_holder_may_run_while_the_others_wait_for_its_lock(queue, clock, has_heartbeat):
     calls = failing("abC")
+
+    async def beat():
+        while has_heartbeat:
+            await asyncio.sleep(3600)  # sleep: is cancelled
 
     async def flow_function(flow):
         lock = asyncio.Lock()
 
         async def work(item):
-            await flow.step("fetch", calls, item)
-            async with lock:
-                await flow.step("save", calls, item.upper())
+            heartbeat = asyncio.create_task(beat())
+            try:
+                await flow.step("fetch", calls, item)
+                async with lock:
+                    await flow.step("save", calls, item.upper())
+            finally:
+                heartbeat.cancel()
 
         await each_acquires(asyncio.Semaphore(2), work, "abc")
 
     assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
     assert sorted(calls) == [*"ABCCaabbc"]
+
+
+@pytest.mark.parametrize("wrap", [with_timeout, racing_a_sleep])
+def test_timeout_does_not_count_the_queue_of_lent_slots_for_an_inner_limit(queue, clock, expire, wrap):
+    calls = failing("abcdef")
+
+    async def save(item):
+        if item == "a" and "g" in calls:
+            expire()
+            await pass_turns(10)
+        return calls(item)
+
+    async def flow_function(flow):
+        inner = asyncio.Semaphore(2)
+
+        async def work(item):
+            await wrap(each_acquires(inner, partial(flow.step, "save", save), item), SECS if item in "ef" else 3600)
+
+        await each_acquires(asyncio.Semaphore(3), work, "abcdefg")
+
+    assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
+    assert sorted(calls) == [*"aabbccddeeffg"]
+
+
+@pytest.mark.parametrize("wrap", [with_timeout, racing_a_sleep])
+def test_timeout_does_not_end_a_failed_call_that_may_not_run_again(queue, clock, monkeypatch, wrap):
+    monkeypatch.setattr(stored, "STALL_SECS", 0.1)
+    calls = failing("a")
+
+    async def flow_function(flow):
+        is_retry = bool(calls)
+
+        async def work(item):
+            with suppress(TimeoutError, asyncio.InvalidStateError):
+                await wrap(flow.step("fetch", calls, item), 0.001 if is_retry else 3600)
+
+        await each_acquires(asyncio.Lock(), work, "ab")
+
+    assert "ran after another step had failed" in finish(Run(queue, flow_function, max_attempts=2), clock).last_error
 
 
 @pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for])
@@ -298,3 +355,13 @@ def test_unordered_branches_lets_the_retried_step_run_first(make_lock):
     with app.testing():
         fetch.enqueue().result(86_400)
     assert calls == [*"abca"]
+
+
+def test_sleep_before_the_batch_ends_in_the_retry(queue, clock):
+    calls = failing("a")
+
+    async def flow_function(flow):
+        await asyncio.sleep(0.001)  # sleep: is not stored, because the main task is alone
+        await each_acquires(asyncio.Semaphore(2), partial(flow.step, "fetch", calls), "abc")
+
+    assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabc"])

@@ -2,7 +2,8 @@
 
 A failed task has released its slot, but in the retry it keeps that while it waits to run its step again. The later
 tasks could then not make their stored calls. No step runs at that time, so there may be more holders than slots.
-Releases repay what was lent. Until they have, only as many holders as there are slots go on; the others are *paused*.
+Releases repay what was lent. Until they have, only as many holders as there are slots may run steps. The timers of a
+holder that has to wait are *paused*, because without the lending it would not have been in its slot yet.
 
 A lock, or a semaphore with one slot, is never lent. It may protect state that the failed task has already read.
 """
@@ -37,7 +38,7 @@ class _Use:
     size: int = 0
     """While some slots are lent, how many the run had before."""
     admitted: set[Branch] = field(default_factory=set)
-    paused: set[Branch] = field(default_factory=set)
+    """The holders whose turn it is."""
 
     def holder_of(self, branch: Branch | None) -> Branch | None:
         """Return the task within whose slot a branch runs, which may be the branch itself."""
@@ -45,6 +46,12 @@ class _Use:
         while branch is not None and branch not in self.holders:
             child, branch = branch, branch.parent
         return child if child is not None and branch in self.spawners else branch
+
+    def is_work(self, event: Event) -> bool:
+        """Whether an event is a thread, or a sleep of the task that calls a holder's steps."""
+        if not event.is_sleep or (starter := event.starter) is None:
+            return not event.is_timer
+        return starter.last_step > 0 or self.holder_of(starter) is starter
 
 
 class Slots:
@@ -54,7 +61,7 @@ class Slots:
         self._waiting, self._tasks = waiting, tasks
         self._uses: defaultdict[asyncio.Semaphore, _Use] = defaultdict(_Use)
         self._lent: dict[asyncio.Semaphore, _Use] = {}
-        self._paused_timers: set[Event] = set()
+        self._paused: set[Event] = set()
 
     @contextmanager
     def acquiring(self, semaphore: asyncio.Semaphore, branch: Branch) -> Iterator[None]:
@@ -110,33 +117,44 @@ class Slots:
         return branch.id == MAIN_ID or branch.id in self._tasks
 
     def admit(self, requests: list[Request], restart: Callable[[Event], None]) -> list[Request]:
-        """Return the new calls whose holders may go on, and restart the timers of those that were paused."""
-        if not (self._lent or self._paused_timers):
+        """Return the new calls whose holders may go on, and restart the timers that are no longer paused."""
+        if not (self._lent or self._paused):
             return requests
-        timers = [each for each in self._waiting.events.values() if each.is_timer]
-        were_paused, self._paused_timers = self._paused_timers, set()
         for use in self._lent.values():
             requests = [*self._admit_to(use, requests)]
-            self._paused_timers.update(each for each in timers if use.holder_of(each.starter) in use.paused)
-        for timer in timers:
-            if timer in were_paused and timer not in self._paused_timers:
+        were_paused, self._paused = self._paused, {*self._waiting_timers(requests)}
+        for timer in self._waiting.events.values():
+            if timer in were_paused and timer not in self._paused:
                 restart(timer)
         return requests
 
     def _admit_to(self, use: _Use, requests: list[Request]) -> Iterator[Request]:
-        holders = [use.holder_of(each.branch) for each in requests]
         use.admitted = {each for each in use.admitted if self._is_alive(each) and use.holder_of(each) is each}
-        if use.admitted.isdisjoint([*holders, *map(use.holder_of, self._waiting.busy_branches())]):
-            use.admitted.clear()  # they may all be waiting for a paused holder, as for its lock
-        use.paused.clear()
-        for request, holder in zip(requests, holders, strict=True):
-            if holder is not None and len(use.admitted) < use.size:
+        if use.admitted.isdisjoint(self._busy_holders(use, requests)):
+            use.admitted.clear()  # they may all be waiting for another holder, as for its lock
+        for request in requests:
+            if (holder := use.holder_of(request.branch)) is not None and len(use.admitted) < use.size:
                 use.admitted.add(holder)
             if holder is None or holder in use.admitted:
                 yield request
-            else:
-                use.paused.add(holder)
+
+    def _busy_holders(self, use: _Use, requests: list[Request]) -> set[Branch]:
+        """Return those with one of these calls, a step that has begun, a thread, or a sleep between their steps."""
+        waiting = self._waiting
+        working = {use.holder_of(each.branch) for each in (*requests, *(set(waiting) - waiting.new.keys()))}
+        between_steps = {use.holder_of(each.starter) for each in waiting.events.values() if use.is_work(each)}
+        if between_steps:  # beside a call, a sleep is a deadline
+            between_steps -= {use.holder_of(each.branch) for each in waiting.new}
+        return {*filter(None, working | between_steps)}
+
+    def _waiting_timers(self, admitted: list[Request]) -> Iterator[Event]:
+        """Yield the timers of the holders that are idle while others are busy."""
+        busy = [(use, self._busy_holders(use, admitted)) for use in self._lent.values()]
+        for use, holders in busy if any(holders for _, holders in busy) else ():
+            for event in self._waiting.events.values():
+                if event.is_timer and (holder := use.holder_of(event.starter)) and holder not in holders:
+                    yield event
 
     def is_paused(self, event: Event) -> bool:
-        """Whether it is a timer within the slot of a paused holder."""
-        return event in self._paused_timers
+        """Whether it is a timer of a holder that has to wait."""
+        return event in self._paused

@@ -61,13 +61,6 @@ class Waiting:
         threads = (each for each in self.events.values() if not each.is_timer)
         return next((each for each in threads if each.starter is not None and each.starter.id == branch_id), None)
 
-    def busy_branches(self) -> Iterator[Branch]:
-        """Yield those that wait for a step that has begun, a sleep or a thread."""
-        yield from (each.branch for each in self if each not in self.new)
-        for event in self.events.values():
-            if event.starter is not None and (event.is_sleep or not event.is_timer):
-                yield event.starter
-
     def has_timeout_around(self, branch: Branch) -> bool:
         """Whether a branch, or one that it descends from, has started a timeout that has not ended."""
         starters = {each.starter for each in self.events.values() if each.is_timeout}
