@@ -202,15 +202,16 @@ def test_slot_is_lent_although_other_jobs_hold_the_rest(queue, clock):
 def test_paused_holder_may_run_while_the_others_wait_for_its_lock(queue, clock, has_heartbeat):
     calls = failing("abC")
 
-    async def beat():
-        while has_heartbeat:
-            await asyncio.sleep(3600)  # sleep: is cancelled
-
     async def flow_function(flow):
         lock = asyncio.Lock()
 
+        async def beat(item):
+            if has_heartbeat:
+                await flow.step("beat", str, item)
+                await asyncio.sleep(3600)  # sleep: is cancelled
+
         async def work(item):
-            heartbeat = asyncio.create_task(beat())
+            heartbeat = asyncio.create_task(beat(item))
             try:
                 await flow.step("fetch", calls, item)
                 async with lock:
@@ -365,3 +366,22 @@ def test_sleep_before_the_batch_ends_in_the_retry(queue, clock):
         await each_acquires(asyncio.Semaphore(2), partial(flow.step, "fetch", calls), "abc")
 
     assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabc"])
+
+
+@pytest.mark.parametrize("error", [Flaky, ConnectionError])
+def test_timeout_of_the_failed_call_does_not_count_the_replay(queue, clock, expire, error):
+    calls = Calls(a=[error()])
+
+    async def flow_function(flow):
+        is_retry = bool(calls)
+
+        async def other():
+            if is_retry:
+                expire()
+                await pass_turns(10)
+            await flow.step("fetch", calls, "b")
+
+        await all_then_raise([with_timeout(flow.step("fetch", calls, "a"), SECS), other()])
+
+    assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
+    assert sorted(calls) == [*"aab"]

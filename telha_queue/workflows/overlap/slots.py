@@ -48,10 +48,8 @@ class _Use:
         return child if child is not None and branch in self.spawners else branch
 
     def is_work(self, event: Event) -> bool:
-        """Whether an event is a thread, or a sleep of the task that calls a holder's steps."""
-        if not event.is_sleep or (starter := event.starter) is None:
-            return not event.is_timer
-        return starter.last_step > 0 or self.holder_of(starter) is starter
+        """Whether an event is a thread, or a holder's own sleep. Another task's may be a heartbeat or a deadline."""
+        return not event.is_timer or (event.is_sleep and self.holder_of(event.starter) is event.starter)
 
 
 class Slots:
