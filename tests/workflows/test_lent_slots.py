@@ -4,6 +4,7 @@ import asyncio
 from contextlib import suppress
 from contextvars import Context
 from functools import partial
+from itertools import count
 
 import anyio
 import pytest
@@ -385,3 +386,26 @@ def test_timeout_of_the_failed_call_does_not_count_the_replay(queue, clock, expi
 
     assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
     assert sorted(calls) == [*"aab"]
+
+
+def test_heartbeat_of_one_holder_does_not_keep_the_sleep_of_another_from_ending(queue, clock):
+    calls = failing("abc")
+
+    async def flow_function(flow):
+        lock = asyncio.Lock()
+
+        async def beat(item):
+            for number in count():
+                await asyncio.sleep(0.005)  # sleep: is shorter than the other
+                await flow.step("beat", str, [item, number])
+
+        async def work(item):
+            await flow.step("fetch", calls, item)
+            heartbeat = asyncio.create_task(beat(item))
+            async with lock:
+                await asyncio.create_task(asyncio.sleep(0.05 * (item != "d")))  # sleep: is paused during each beat
+            heartbeat.cancel()
+
+        await each_acquires(asyncio.Semaphore(2), work, "abcd")
+
+    assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabbccd"])

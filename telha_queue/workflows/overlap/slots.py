@@ -59,7 +59,8 @@ class Slots:
         self._waiting, self._tasks = waiting, tasks
         self._uses: defaultdict[asyncio.Semaphore, _Use] = defaultdict(_Use)
         self._lent: dict[asyncio.Semaphore, _Use] = {}
-        self._paused: set[Event] = set()
+        self._paused: dict[Event, float] = {}
+        """With the seconds that each has left."""
 
     @contextmanager
     def acquiring(self, semaphore: asyncio.Semaphore, branch: Branch) -> Iterator[None]:
@@ -114,16 +115,17 @@ class Slots:
     def _is_alive(self, branch: Branch) -> bool:
         return branch.id == MAIN_ID or branch.id in self._tasks
 
-    def admit(self, requests: list[Request], restart: Callable[[Event], None]) -> list[Request]:
-        """Return the new calls whose holders may go on, and restart the timers that are no longer paused."""
+    def admit(self, requests: list[Request], restart: Callable[[Event, float], None]) -> list[Request]:
+        """Return the new calls whose holders may go on, and resume the timers that are no longer paused."""
         if not (self._lent or self._paused):
             return requests
         for use in self._lent.values():
             requests = [*self._admit_to(use, requests)]
-        were_paused, self._paused = self._paused, {*self._waiting_timers(requests)}
+        were_paused, now = self._paused, asyncio.get_running_loop().time()
+        self._paused = {each: were_paused.get(each, each.due_at - now) for each in self._waiting_timers(requests)}
         for timer in self._waiting.events.values():
             if timer in were_paused and timer not in self._paused:
-                restart(timer)
+                restart(timer, were_paused[timer])
         return requests
 
     def _admit_to(self, use: _Use, requests: list[Request]) -> Iterator[Request]:
