@@ -409,3 +409,28 @@ def test_heartbeat_of_one_holder_does_not_keep_the_sleep_of_another_from_ending(
         await each_acquires(asyncio.Semaphore(2), work, "abcd")
 
     assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabbccd"])
+
+
+def test_timeout_does_not_count_the_queue_of_lent_slots_for_a_shared_task(queue, clock, expire):
+    calls = failing("abcd")
+
+    async def flow_function(flow):
+        has_asked, has_written = asyncio.Event(), asyncio.Event()
+
+        async def write():
+            if "e" in calls:
+                await has_asked.wait()
+                await asyncio.sleep(0.1)  # sleep: lets every holder ask
+                expire()
+                await asyncio.sleep(0.01)  # sleep: paces the writes, while no holder is busy
+            has_written.set()
+
+        async def work(item):
+            await flow.step("fetch", calls, item)
+            if item != "e":
+                has_asked.set()
+                await with_timeout(has_written.wait(), SECS)
+
+        await all_then_raise([write(), each_acquires(asyncio.Semaphore(2), work, "abcde")])
+
+    assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED

@@ -141,19 +141,28 @@ class Slots:
     def _busy_holders(self, use: _Use, requests: list[Request]) -> set[Branch]:
         """Return those with one of these calls, a step that has begun, a thread, or a sleep between their steps."""
         waiting = self._waiting
-        working = {use.holder_of(each.branch) for each in (*requests, *(set(waiting) - waiting.new.keys()))}
+        working = {use.holder_of(each.branch) for each in (*requests, *self._begun())}
         between_steps = {use.holder_of(each.starter) for each in waiting.events.values() if use.is_work(each)}
         if between_steps:  # beside a call, a sleep is a deadline
             between_steps -= {use.holder_of(each.branch) for each in waiting.new}
         return {*filter(None, working | between_steps)}
 
     def _waiting_timers(self, admitted: list[Request]) -> Iterator[Event]:
-        """Yield the timers of the holders that are idle while others are busy."""
+        """Yield the timers of the idle holders, as long as something else is in progress that they may wait for."""
+        events = self._waiting.events.values()
         busy = [(use, self._busy_holders(use, admitted)) for use in self._lent.values()]
-        for use, holders in busy if any(holders for _, holders in busy) else ():
-            for event in self._waiting.events.values():
-                if event.is_timer and (holder := use.holder_of(event.starter)) and holder not in holders:
+        has_busy_holder = any(holders for _, holders in busy)
+        pending = [each for each in events if each.is_sleep or not each.is_timer]
+        if not (has_busy_holder or pending or admitted or self._begun()):
+            return
+        for use, holders in busy:
+            running = holders if has_busy_holder else {use.holder_of(each.starter) for each in pending}
+            for event in events:
+                if event.is_timer and (holder := use.holder_of(event.starter)) and holder not in running:
                     yield event
+
+    def _begun(self) -> set[Request]:
+        return set(self._waiting) - self._waiting.new.keys()
 
     def is_paused(self, event: Event) -> bool:
         """Whether it is a timer of a holder that has to wait."""
