@@ -411,26 +411,49 @@ def test_heartbeat_of_one_holder_does_not_keep_the_sleep_of_another_from_ending(
     assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabbccd"])
 
 
-def test_timeout_does_not_count_the_queue_of_lent_slots_for_a_shared_task(queue, clock, expire):
-    calls = failing("abcd")
+@pytest.mark.parametrize("wrap", [with_timeout, racing_a_sleep])
+def test_timeout_does_not_count_the_queue_of_lent_slots_for_a_shared_task(queue, clock, expire, wrap):
+    """Each write takes `SECS`. With two slots, no item would wait for more than two."""
+    calls = failing("abcdef")
 
     async def flow_function(flow):
-        has_asked, has_written = asyncio.Event(), asyncio.Event()
+        requests = asyncio.Queue()
 
         async def write():
-            if "e" in calls:
-                await has_asked.wait()
-                await asyncio.sleep(0.1)  # sleep: lets every holder ask
+            while True:
+                has_written = await requests.get()
+                await asyncio.sleep(0.02)  # sleep: paces the writes, while no holder is busy
                 expire()
-                await asyncio.sleep(0.01)  # sleep: paces the writes, while no holder is busy
-            has_written.set()
+                has_written.set()
 
         async def work(item):
             await flow.step("fetch", calls, item)
-            if item != "e":
-                has_asked.set()
-                await with_timeout(has_written.wait(), SECS)
+            if item != "g":
+                requests.put_nowait(has_written := asyncio.Event())
+                await wrap(has_written.wait(), 3.5 * SECS)
 
-        await all_then_raise([write(), each_acquires(asyncio.Semaphore(2), work, "abcde")])
+        writer = asyncio.create_task(write())
+        try:
+            await each_acquires(asyncio.Semaphore(2), work, "abcdefg")
+        finally:
+            writer.cancel()
 
     assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
+
+
+def test_sleep_outside_the_slots_does_not_keep_their_timeouts_from_expiring(queue, clock):
+    calls = failing("abcd")
+
+    async def flow_function(flow):
+        async def work(item):
+            await flow.step("fetch", calls, item)
+            with suppress(TimeoutError):
+                await with_timeout(asyncio.Event().wait(), 0.01)
+
+        watchdog = asyncio.create_task(asyncio.sleep(3600))  # sleep: is cancelled
+        try:
+            await each_acquires(asyncio.Semaphore(2), work, "abcde")
+        finally:
+            watchdog.cancel()
+
+    assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabbccdde"])

@@ -2,8 +2,10 @@
 
 A failed task has released its slot, but in the retry it keeps that while it waits to run its step again. The later
 tasks could then not make their stored calls. No step runs at that time, so there may be more holders than slots.
-Releases repay what was lent. Until they have, only as many holders as there are slots may run steps. The timers of a
-holder that has to wait are *paused*, because without the lending it would not have been in its slot yet.
+Releases repay what was lent. Until they have, only as many holders as there are slots may run steps.
+
+An idle holder would not have been in its slot yet, so its timers must not count that wait. They are *paused* while
+another holder is busy, and start again whenever a slot is repaid.
 
 A lock, or a semaphore with one slot, is never lent. It may protect state that the failed task has already read.
 """
@@ -61,6 +63,8 @@ class Slots:
         self._lent: dict[asyncio.Semaphore, _Use] = {}
         self._paused: dict[Event, float] = {}
         """With the seconds that each has left."""
+        self._has_repaid = False
+        """Since the timers were last adjusted."""
 
     @contextmanager
     def acquiring(self, semaphore: asyncio.Semaphore, branch: Branch) -> Iterator[None]:
@@ -88,7 +92,7 @@ class Slots:
             if not (use.taken or use.waiters):
                 del self._uses[semaphore]
             return False
-        use.lent -= 1
+        use.lent, self._has_repaid = use.lent - 1, True
         if not use.lent:
             del self._lent[semaphore]
         return True
@@ -116,17 +120,28 @@ class Slots:
         return branch.id == MAIN_ID or branch.id in self._tasks
 
     def admit(self, requests: list[Request], restart: Callable[[Event, float], None]) -> list[Request]:
-        """Return the new calls whose holders may go on, and resume the timers that are no longer paused."""
+        """Return the new calls whose holders may go on, and adjust the timers of the others."""
         if not (self._lent or self._paused):
             return requests
         for use in self._lent.values():
             requests = [*self._admit_to(use, requests)]
-        were_paused, now = self._paused, asyncio.get_running_loop().time()
-        self._paused = {each: were_paused.get(each, each.due_at - now) for each in self._waiting_timers(requests)}
-        for timer in self._waiting.events.values():
-            if timer in were_paused and timer not in self._paused:
-                restart(timer, were_paused[timer])
+        self._adjust_timers(requests, restart)
         return requests
+
+    def _adjust_timers(self, admitted: list[Request], restart: Callable[[Event, float], None]) -> None:
+        timers = [each for each in self._waiting.events.values() if each.delay > 0]
+        now, secs_left, is_any_busy = asyncio.get_running_loop().time(), {}, False
+        for use in self._lent.values():
+            busy = self._busy_holders(use, admitted)
+            is_any_busy |= bool(busy)
+            for timer in timers:
+                if (holder := use.holder_of(timer.starter)) is not None and holder not in busy:
+                    secs_left[timer] = timer.delay if self._has_repaid else self._paused.get(timer, timer.due_at - now)
+        changed = self._paused | secs_left if self._has_repaid else self._paused
+        self._paused, self._has_repaid = secs_left if is_any_busy else {}, False
+        for timer in timers:
+            if timer in changed and timer not in self._paused:
+                restart(timer, changed[timer])
 
     def _admit_to(self, use: _Use, requests: list[Request]) -> Iterator[Request]:
         use.admitted = {each for each in use.admitted if self._is_alive(each) and use.holder_of(each) is each}
@@ -141,28 +156,11 @@ class Slots:
     def _busy_holders(self, use: _Use, requests: list[Request]) -> set[Branch]:
         """Return those with one of these calls, a step that has begun, a thread, or a sleep between their steps."""
         waiting = self._waiting
-        working = {use.holder_of(each.branch) for each in (*requests, *self._begun())}
+        working = {use.holder_of(each.branch) for each in (*requests, *(set(waiting) - waiting.new.keys()))}
         between_steps = {use.holder_of(each.starter) for each in waiting.events.values() if use.is_work(each)}
         if between_steps:  # beside a call, a sleep is a deadline
             between_steps -= {use.holder_of(each.branch) for each in waiting.new}
         return {*filter(None, working | between_steps)}
-
-    def _waiting_timers(self, admitted: list[Request]) -> Iterator[Event]:
-        """Yield the timers of the idle holders, as long as something else is in progress that they may wait for."""
-        events = self._waiting.events.values()
-        busy = [(use, self._busy_holders(use, admitted)) for use in self._lent.values()]
-        has_busy_holder = any(holders for _, holders in busy)
-        pending = [each for each in events if each.is_sleep or not each.is_timer]
-        if not (has_busy_holder or pending or admitted or self._begun()):
-            return
-        for use, holders in busy:
-            running = holders if has_busy_holder else {use.holder_of(each.starter) for each in pending}
-            for event in events:
-                if event.is_timer and (holder := use.holder_of(event.starter)) and holder not in running:
-                    yield event
-
-    def _begun(self) -> set[Request]:
-        return set(self._waiting) - self._waiting.new.keys()
 
     def is_paused(self, event: Event) -> bool:
         """Whether it is a timer of a holder that has to wait."""
