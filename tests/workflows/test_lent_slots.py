@@ -457,3 +457,25 @@ def test_sleep_outside_the_slots_does_not_keep_their_timeouts_from_expiring(queu
             watchdog.cancel()
 
     assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabbccdde"])
+
+
+def test_holder_that_polls_its_own_task_does_not_keep_the_holder_of_a_lock_waiting(queue, clock):
+    calls = failing("abC")
+
+    async def flow_function(flow):
+        lock = asyncio.Lock()
+
+        async def save(item):
+            await flow.step("fetch", calls, item)
+            async with lock:
+                await flow.step("save", calls, item.upper())
+
+        async def work(item):
+            task = asyncio.create_task(save(item))
+            while not task.done():
+                await asyncio.sleep(0.005)  # sleep: polls
+            task.result()
+
+        await each_acquires(asyncio.Semaphore(2), work, "abc")
+
+    assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"ABCCaabbc"])

@@ -377,7 +377,8 @@ def test_tasks_that_poll_without_waiting_do_not_keep_a_step_from_beginning(queue
     assert Run(queue, flow_function).result() == 7
 
 
-def test_step_after_a_deadline_handles_it_although_another_task_was_interrupted(queue, clock):
+@pytest.mark.parametrize("is_timer_in_helper", [False, True])
+def test_step_after_a_deadline_handles_it_although_another_task_was_interrupted(queue, clock, is_timer_in_helper):
     calls, runs = Calls(a=[LookupError()]), []
 
     async def flow_function(flow):
@@ -388,7 +389,8 @@ def test_step_after_a_deadline_handles_it_although_another_task_was_interrupted(
             await flow.step("slow", asyncio.Event().wait)
 
         failing, straggler = asyncio.create_task(flow.step("fetch", calls, "a")), asyncio.create_task(straggle())
-        await asyncio.wait([straggler], timeout=0.2 if len(runs) == 1 else 3600)
+        deadline = asyncio.wait([straggler], timeout=0.2 if len(runs) == 1 else 3600)
+        await (asyncio.create_task(deadline) if is_timer_in_helper else deadline)
         straggler.cancel()
         await flow.step("log", calls, "log")
         await failing

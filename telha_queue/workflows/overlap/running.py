@@ -220,11 +220,11 @@ class Running:
         self._branches.wake()
 
     def _record_timeout(self, interruption: Interrupted, branch: Branch) -> None:
-        """Like an error, a timeout recurs in a retry only if it is handled. The task that has set it receives it."""
-        starter = self._waiting.last_starter or branch
-        if not any(each.branch is starter for each in self._waiting.new):  # or else it has already handled it
+        """Like an error, a timeout recurs in a retry only if it is handled. The task that cancels receives it too."""
+        canceller = branch.canceller or branch
+        if not any(each.branch is canceller for each in self._waiting.new):  # or else it has already handled it
             self._replay.raised.add(interruption, branch)
-            self._replay.raised.pass_on(branch, starter)
+            self._replay.raised.pass_on(branch, canceller)
 
     @property
     def is_cancelling_in_caller(self) -> bool:

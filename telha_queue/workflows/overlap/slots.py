@@ -14,16 +14,17 @@ from __future__ import annotations
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Callable, Container, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from weakref import WeakSet
 
 from telha_queue.workflows.overlap.calls import MAIN_ID, Branch, Event, Request
+from telha_queue.workflows.overlap.hooks import BranchTask
 from telha_queue.workflows.overlap.waiting import Waiting
 
 _with_several_slots: WeakSet[asyncio.Semaphore] = WeakSet()
-"""One run cannot count the slots, because other jobs may hold some."""
+"""The semaphores that are known to have at least two slots. One run cannot tell, because other jobs may hold some."""
 
 
 @dataclass(slots=True)
@@ -33,14 +34,14 @@ class _Use:
     taken: int = 0
     waiters: set[Branch] = field(default_factory=set)
     holders: dict[Branch, int] = field(default_factory=dict)
-    """With the number of tasks that each had created when it got its slot."""
+    """Maps each holder to the number of tasks that it had created when it acquired its slot."""
     spawners: set[Branch] = field(default_factory=set)
     """The holders that have acquired it again, and so take a slot for each of their tasks."""
     lent: int = 0
     size: int = 0
     """While some slots are lent, how many the run had before."""
     admitted: set[Branch] = field(default_factory=set)
-    """The holders whose turn it is."""
+    """The holders that may run steps while slots are lent."""
 
     def holder_of(self, branch: Branch | None) -> Branch | None:
         """Return the task within whose slot a branch runs, which may be the branch itself."""
@@ -49,22 +50,18 @@ class _Use:
             child, branch = branch, branch.parent
         return child if child is not None and branch in self.spawners else branch
 
-    def is_work(self, event: Event) -> bool:
-        """Whether an event is a thread, or a holder's own sleep. Another task's may be a heartbeat or a deadline."""
-        return not event.is_timer or (event.is_sleep and self.holder_of(event.starter) is event.starter)
-
 
 class Slots:
-    """The semaphores of one run. `tasks` has the ids of the branches that have not ended."""
+    """The semaphores of one run. `tasks` has the branches that have not ended, by id."""
 
-    def __init__(self, waiting: Waiting, tasks: Container[int]) -> None:
+    def __init__(self, waiting: Waiting, tasks: Mapping[int, BranchTask]) -> None:
         self._waiting, self._tasks = waiting, tasks
         self._uses: defaultdict[asyncio.Semaphore, _Use] = defaultdict(_Use)
         self._lent: dict[asyncio.Semaphore, _Use] = {}
         self._paused: dict[Event, float] = {}
-        """With the seconds that each has left."""
+        """Maps each paused timer to the seconds that it has left."""
         self._has_repaid = False
-        """Since the timers were last adjusted."""
+        """Whether a slot has been repaid since the timers were last adjusted."""
 
     @contextmanager
     def acquiring(self, semaphore: asyncio.Semaphore, branch: Branch) -> Iterator[None]:
@@ -82,7 +79,7 @@ class Slots:
         if use.taken == 1 and not semaphore.locked():
             _with_several_slots.add(semaphore)
 
-    def repays(self, semaphore: asyncio.Semaphore, branch: Branch) -> bool:
+    def record_release(self, semaphore: asyncio.Semaphore, branch: Branch) -> bool:
         """Record that a branch releases a slot, and return whether that was a lent one, which must not become free."""
         use = self._uses[semaphore]
         use.taken -= 1
@@ -92,7 +89,8 @@ class Slots:
             if not (use.taken or use.waiters):
                 del self._uses[semaphore]
             return False
-        use.lent, self._has_repaid = use.lent - 1, True
+        use.lent -= 1
+        self._has_repaid = True
         if not use.lent:
             del self._lent[semaphore]
         return True
@@ -101,7 +99,9 @@ class Slots:
         """Give each full semaphore one more slot, and return whether there was any."""
         full = [(semaphore, use) for semaphore, use in self._uses.items() if self._can_lend(semaphore, use)]
         for semaphore, use in full:
-            use.size, use.lent, self._lent[semaphore] = use.taken - use.lent, use.lent + 1, use
+            use.size = use.taken - use.lent
+            use.lent += 1
+            self._lent[semaphore] = use
             semaphore.release()
         return bool(full)
 
@@ -129,19 +129,26 @@ class Slots:
         return requests
 
     def _adjust_timers(self, admitted: list[Request], restart: Callable[[Event, float], None]) -> None:
+        """Pause those of the idle holders, resume the others, and restart the idle ones after a repayment."""
+        busy = [(use, self._busy_holders(use, admitted)) for use in self._lent.values()]
         timers = [each for each in self._waiting.events.values() if each.delay > 0]
-        now, secs_left, is_any_busy = asyncio.get_running_loop().time(), {}, False
-        for use in self._lent.values():
-            busy = self._busy_holders(use, admitted)
-            is_any_busy |= bool(busy)
-            for timer in timers:
-                if (holder := use.holder_of(timer.starter)) is not None and holder not in busy:
-                    secs_left[timer] = timer.delay if self._has_repaid else self._paused.get(timer, timer.due_at - now)
-        changed = self._paused | secs_left if self._has_repaid else self._paused
-        self._paused, self._has_repaid = secs_left if is_any_busy else {}, False
+        idle = {
+            timer: self._secs_left(timer)
+            for use, holders in busy
+            for timer in timers
+            if (holder := use.holder_of(timer.starter)) is not None and holder not in holders
+        }
+        changed = self._paused | idle if self._has_repaid else self._paused
+        self._paused = idle if any(holders for _, holders in busy) else {}
+        self._has_repaid = False
         for timer in timers:
             if timer in changed and timer not in self._paused:
                 restart(timer, changed[timer])
+
+    def _secs_left(self, timer: Event) -> float:
+        if self._has_repaid:
+            return timer.delay
+        return self._paused.get(timer, timer.due_at - asyncio.get_running_loop().time())
 
     def _admit_to(self, use: _Use, requests: list[Request]) -> Iterator[Request]:
         use.admitted = {each for each in use.admitted if self._is_alive(each) and use.holder_of(each) is each}
@@ -156,11 +163,14 @@ class Slots:
     def _busy_holders(self, use: _Use, requests: list[Request]) -> set[Branch]:
         """Return those with one of these calls, a step that has begun, a thread, or a sleep between their steps."""
         waiting = self._waiting
-        working = {use.holder_of(each.branch) for each in (*requests, *(set(waiting) - waiting.new.keys()))}
-        between_steps = {use.holder_of(each.starter) for each in waiting.events.values() if use.is_work(each)}
-        if between_steps:  # beside a call, a sleep is a deadline
-            between_steps -= {use.holder_of(each.branch) for each in waiting.new}
-        return {*filter(None, working | between_steps)}
+        begun = set(waiting) - waiting.new.keys()
+        threads = (each.starter for each in waiting.events.values() if not each.is_timer)
+        busy = {*map(use.holder_of, (*(each.branch for each in (*requests, *begun)), *threads))}
+        if sleepers := {each.starter for each in waiting.events.values() if each.is_sleep}:
+            # A sleep beside another task of the same slot may be a heartbeat, a poll or a deadline.
+            sleepers -= {task.branch.parent for task in self._tasks.values()}
+            busy.update(each for each in sleepers if use.holder_of(each) is each)
+        return {*filter(None, busy)}
 
     def is_paused(self, event: Event) -> bool:
         """Whether it is a timer of a holder that has to wait."""

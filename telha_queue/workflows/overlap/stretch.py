@@ -22,6 +22,7 @@ _UNORDERED = (
     ". Outside steps, a branch must not wait for I/O or read the clock. If that affects only the order of its calls, "
     "declare the workflow with unordered_branches=True"
 )
+_UNORDERED_RETRY = ". If the order of the steps does not matter, declare the workflow with unordered_branches=True"
 ONE_AT_A_TIME = "only flow.step may overlap, so wait in one branch at a time, or make each branch a child workflow"
 BEFORE_GAP = "asyncio events before a retry"
 """The name of a marker that has replaced a failed step, and has the events that came before that step."""
@@ -216,13 +217,13 @@ class StretchReplay(Replay):
     def not_repeated(self, step: Step) -> StepMismatch:
         """Return the error for a retry that does not make a stored call before it runs the failed step."""
         first, failed = self.expected or step, self._history.failed
+        option = "" if self.journal.has_unordered_branches else _UNORDERED_RETRY
         cause = "" if failed is None else f". The failed step is {failed.name!r}: {failed.error}"
         return StepMismatch(
             f"stored step {step.number} ({step.name!r}) ran after another step had failed, and may depend on that "
-            f"failure: the retry does not call it until the failed step has ended, or does not call it at all. Once "
-            f"the job has used its attempts and is dead, retry it with from_step={first.number}, or from an earlier "
-            f"step if that has been undone. That step, all later ones and the failed step then run again. If the "
-            f"order of the steps does not matter, declare the workflow with unordered_branches=True instead{cause}"
+            f"failure, because the retry has not repeated its call. Once the job has used its attempts and "
+            f"is dead, retry it with from_step={first.number}, or from an earlier step if that has been undone. "
+            f"That step, all later ones and the failed step then run again{option}{cause}"
         )
 
     def _skip_open_step(self) -> None:
