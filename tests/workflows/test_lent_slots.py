@@ -1,6 +1,7 @@
 """A retry lends the slots that failed tasks hold, takes its stored steps, and then keeps within the limit."""
 
 import asyncio
+import threading
 from contextlib import suppress
 from contextvars import Context
 from functools import partial
@@ -459,7 +460,8 @@ def test_sleep_outside_the_slots_does_not_keep_their_timeouts_from_expiring(queu
     assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabbccdde"])
 
 
-def test_holder_that_polls_its_own_task_does_not_keep_the_holder_of_a_lock_waiting(queue, clock):
+@pytest.mark.parametrize("reports_progress", [False, True])
+def test_holder_that_polls_its_own_task_does_not_keep_the_holder_of_a_lock_waiting(queue, clock, reports_progress):
     calls = failing("abC")
 
     async def flow_function(flow):
@@ -471,11 +473,80 @@ def test_holder_that_polls_its_own_task_does_not_keep_the_holder_of_a_lock_waiti
                 await flow.step("save", calls, item.upper())
 
         async def work(item):
-            task = asyncio.create_task(save(item))
+            task, numbers = asyncio.create_task(save(item)), count()
             while not task.done():
+                if reports_progress:
+                    await flow.step("progress", str, [item, next(numbers)])
                 await asyncio.sleep(0.005)  # sleep: polls
             task.result()
 
         await each_acquires(asyncio.Semaphore(2), work, "abc")
 
     assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"ABCCaabbc"])
+
+
+def test_holder_that_polls_a_lock_does_not_keep_its_holder_waiting(queue, clock):
+    calls = failing("abC")
+
+    async def flow_function(flow):
+        lock = asyncio.Lock()
+
+        async def work(item):
+            await flow.step("fetch", calls, item)
+            while lock.locked():
+                await asyncio.sleep(0.005)  # sleep: polls
+            async with lock:
+                await flow.step("save", calls, item.upper())
+
+        await each_acquires(asyncio.Semaphore(2), work, "abc")
+
+    assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"ABCCaabbc"])
+
+
+@pytest.mark.parametrize("has_heartbeat", [False, True])
+def test_holder_keeps_its_turn_while_it_sleeps_between_steps(queue, clock, has_heartbeat):
+    calls, sessions, sizes = failing("abcdef"), set(), []
+
+    def open_session(item):
+        sessions.add(calls(item))
+        sizes.append(len(sessions))
+
+    async def flow_function(flow):
+        async def work(item):
+            heartbeat = asyncio.create_task(asyncio.sleep(3600 * has_heartbeat))  # sleep: is cancelled
+            try:
+                await flow.step("open", open_session, item)
+                for page in range(5):
+                    await asyncio.sleep(0.002)  # sleep: a rate limit
+                    await asyncio.create_task(flow.step("read", str, [item, page]))
+                await flow.step("close", sessions.remove, item)
+            finally:
+                heartbeat.cancel()
+
+        await each_acquires(asyncio.Semaphore(2), work, "abcdefg")
+
+    assert (finish(Run(queue, flow_function), clock).state, max(sizes)) == (JobState.COMPLETED, 2)
+
+
+def test_thread_of_a_waiting_holder_does_not_keep_its_timeout_running(queue, clock, expire):
+    calls, has_expired = failing("abcd"), threading.Event()
+
+    async def fetch(item):
+        if item == "a" and "e" in calls:
+            expire()
+            await pass_turns(10)
+            has_expired.set()
+        return calls(item)
+
+    async def flow_function(flow):
+        is_retry = bool(calls)
+
+        async def work(item):
+            async with asyncio.timeout(SECS if item in "cd" else 3600):
+                threads = [asyncio.to_thread(has_expired.wait, 60)] if is_retry and item in "cd" else []
+                await asyncio.gather(flow.step("fetch", fetch, item), *threads)
+
+        await each_acquires(asyncio.Semaphore(2), work, "abcde")
+
+    assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
+    assert sorted(calls) == [*"aabbccdde"]

@@ -377,8 +377,14 @@ def test_tasks_that_poll_without_waiting_do_not_keep_a_step_from_beginning(queue
     assert Run(queue, flow_function).result() == 7
 
 
+async def in_a_group(coroutine):
+    async with asyncio.TaskGroup() as group:
+        group.create_task(coroutine)
+
+
+@pytest.mark.parametrize("wrap", [lambda step: step, lambda step: asyncio.wait_for(step, 3600), in_a_group])
 @pytest.mark.parametrize("is_timer_in_helper", [False, True])
-def test_step_after_a_deadline_handles_it_although_another_task_was_interrupted(queue, clock, is_timer_in_helper):
+def test_step_after_a_deadline_handles_it_although_another_task_was_interrupted(queue, clock, is_timer_in_helper, wrap):
     calls, runs = Calls(a=[LookupError()]), []
 
     async def flow_function(flow):
@@ -386,7 +392,7 @@ def test_step_after_a_deadline_handles_it_although_another_task_was_interrupted(
 
         async def straggle():
             await in_first_run_after(failing)
-            await flow.step("slow", asyncio.Event().wait)
+            await wrap(flow.step("slow", asyncio.Event().wait))
 
         failing, straggler = asyncio.create_task(flow.step("fetch", calls, "a")), asyncio.create_task(straggle())
         deadline = asyncio.wait([straggler], timeout=0.2 if len(runs) == 1 else 3600)

@@ -2,7 +2,8 @@
 
 A failed task has released its slot, but in the retry it keeps that while it waits to run its step again. The later
 tasks could then not make their stored calls. No step runs at that time, so there may be more holders than slots.
-Releases repay what was lent. Until they have, only as many holders as there are slots may run steps.
+Releases repay what was lent. Until they have, only as many holders as there are slots are *admitted* to run steps.
+They keep that right while any of them is busy. Otherwise they may all be waiting for another holder, which follows.
 
 An idle holder would not have been in its slot yet, so its timers must not count that wait. They are *paused* while
 another holder is busy, and start again whenever a slot is repaid.
@@ -22,6 +23,9 @@ from weakref import WeakSet
 from telha_queue.workflows.overlap.calls import MAIN_ID, Branch, Event, Request
 from telha_queue.workflows.overlap.hooks import BranchTask
 from telha_queue.workflows.overlap.waiting import Waiting
+
+MAX_SLEEPS = 3
+"""A holder that sleeps more often without a step is polling, perhaps for a holder that has not been admitted."""
 
 _with_several_slots: WeakSet[asyncio.Semaphore] = WeakSet()
 """The semaphores that are known to have at least two slots. One run cannot tell, because other jobs may hold some."""
@@ -49,6 +53,11 @@ class _Use:
         while branch is not None and branch not in self.holders:
             child, branch = branch, branch.parent
         return child if child is not None and branch in self.spawners else branch
+
+    def is_work(self, event: Event) -> bool:
+        """Whether a thread or a sleep is its holder's work. Another task's sleep may be a heartbeat or a deadline."""
+        holder = self.holder_of(event.starter)
+        return holder is not None and (not event.is_timer or (holder is event.starter and holder.sleeps <= MAX_SLEEPS))
 
 
 class Slots:
@@ -129,7 +138,7 @@ class Slots:
         return requests
 
     def _adjust_timers(self, admitted: list[Request], restart: Callable[[Event, float], None]) -> None:
-        """Pause those of the idle holders, resume the others, and restart the idle ones after a repayment."""
+        """Pause the timers of idle holders and resume the others. A repayment gives the former their whole time."""
         busy = [(use, self._busy_holders(use, admitted)) for use in self._lent.values()]
         timers = [each for each in self._waiting.events.values() if each.delay > 0]
         idle = {
@@ -161,16 +170,20 @@ class Slots:
                 yield request
 
     def _busy_holders(self, use: _Use, requests: list[Request]) -> set[Branch]:
-        """Return those with one of these calls, a step that has begun, a thread, or a sleep between their steps."""
-        waiting = self._waiting
-        begun = set(waiting) - waiting.new.keys()
-        threads = (each.starter for each in waiting.events.values() if not each.is_timer)
-        busy = {*map(use.holder_of, (*(each.branch for each in (*requests, *begun)), *threads))}
-        if sleepers := {each.starter for each in waiting.events.values() if each.is_sleep}:
-            # A sleep beside another task of the same slot may be a heartbeat, a poll or a deadline.
-            sleepers -= {task.branch.parent for task in self._tasks.values()}
-            busy.update(each for each in sleepers if use.holder_of(each) is each)
-        return {*filter(None, busy)}
+        """Return the holders that have one of these calls or a step that has begun, or that are between steps."""
+        begun = set(self._waiting) - self._waiting.new.keys()
+        in_steps = {use.holder_of(each.branch) for each in (*requests, *begun)}
+        return {*filter(None, in_steps | self._between_steps(use))}
+
+    def _between_steps(self, use: _Use) -> set[Branch | None]:
+        """Return the holders that sleep or have a thread, unless one of their tasks may wait for another holder."""
+        events = [each for each in self._waiting.events.values() if each.is_sleep or not each.is_timer]
+        if not (holders := {use.holder_of(each.starter) for each in events if use.is_work(each)}):
+            return holders
+        branches = {task.branch for task in self._tasks.values()}
+        blocked = branches - {each.starter for each in events} - {each.parent for each in branches}
+        held_back = {each.branch for each in self._waiting.new}
+        return holders - {*map(use.holder_of, blocked | held_back)}
 
     def is_paused(self, event: Event) -> bool:
         """Whether it is a timer of a holder that has to wait."""
