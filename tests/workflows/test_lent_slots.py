@@ -12,6 +12,7 @@ import pytest
 
 from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
+from telha_queue.workflows.overlap import slots as slots_module
 from telha_queue.workflows.overlap import stored, unwinding
 from tests.workflows.asyncio_programs import Flaky
 from tests.workflows.harness import Calls, Run, finish, pass_turns, with_anyio, with_timeout
@@ -485,7 +486,8 @@ def test_holder_that_polls_its_own_task_does_not_keep_the_holder_of_a_lock_waiti
     assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"ABCCaabbc"])
 
 
-def test_holder_that_polls_a_lock_does_not_keep_its_holder_waiting(queue, clock):
+def test_holder_that_polls_a_lock_does_not_keep_its_holder_waiting(queue, clock, monkeypatch):
+    monkeypatch.setattr(slots_module, "MAX_SLEEPS", 3)
     calls = failing("abC")
 
     async def flow_function(flow):
@@ -503,8 +505,9 @@ def test_holder_that_polls_a_lock_does_not_keep_its_holder_waiting(queue, clock)
     assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"ABCCaabbc"])
 
 
-@pytest.mark.parametrize("has_heartbeat", [False, True])
-def test_holder_keeps_its_turn_while_it_sleeps_between_steps(queue, clock, has_heartbeat):
+@pytest.mark.parametrize("limit", [each_acquires, in_helper_tasks])
+@pytest.mark.parametrize("helper", [partial(asyncio.sleep, 3600), lambda: asyncio.Queue().get()])
+def test_holder_keeps_its_turn_while_it_sleeps_between_steps(queue, clock, limit, helper):
     calls, sessions, sizes = failing("abcdef"), set(), []
 
     def open_session(item):
@@ -513,7 +516,7 @@ def test_holder_keeps_its_turn_while_it_sleeps_between_steps(queue, clock, has_h
 
     async def flow_function(flow):
         async def work(item):
-            heartbeat = asyncio.create_task(asyncio.sleep(3600 * has_heartbeat))  # sleep: is cancelled
+            heartbeat = asyncio.create_task(helper())
             try:
                 await flow.step("open", open_session, item)
                 for page in range(5):
@@ -523,7 +526,7 @@ def test_holder_keeps_its_turn_while_it_sleeps_between_steps(queue, clock, has_h
             finally:
                 heartbeat.cancel()
 
-        await each_acquires(asyncio.Semaphore(2), work, "abcdefg")
+        await limit(asyncio.Semaphore(2), work, "abcdefg")
 
     assert (finish(Run(queue, flow_function), clock).state, max(sizes)) == (JobState.COMPLETED, 2)
 
@@ -550,3 +553,24 @@ def test_thread_of_a_waiting_holder_does_not_keep_its_timeout_running(queue, clo
 
     assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
     assert sorted(calls) == [*"aabbccdde"]
+
+
+def test_sleep_of_a_polling_holder_ends_while_another_is_busy(queue, clock, monkeypatch):
+    monkeypatch.setattr(slots_module, "MAX_SLEEPS", 3)
+    calls = failing("abc")
+
+    async def flow_function(flow):
+        is_ready, numbers = asyncio.Event(), count()
+
+        async def work(item):
+            await flow.step("fetch", calls, item)
+            if item == "a":
+                for _ in range(10):
+                    await asyncio.sleep(0.001)  # sleep: looks like a poll
+                is_ready.set()
+            while item == "b" and not is_ready.is_set():
+                await flow.step("status", str, next(numbers))
+
+        await each_acquires(asyncio.Semaphore(2), work, "abcd")
+
+    assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabbccd"])

@@ -3,7 +3,11 @@
 A failed task has released its slot, but in the retry it keeps that while it waits to run its step again. The later
 tasks could then not make their stored calls. No step runs at that time, so there may be more holders than slots.
 Releases repay what was lent. Until they have, only as many holders as there are slots are *admitted* to run steps.
-They keep that right while any of them is busy. Otherwise they may all be waiting for another holder, which follows.
+They keep that right while any of them is busy. Otherwise they may be waiting for another holder, so others follow.
+
+A holder is *busy* while it has a step or a thread, or while its worker sleeps. Its *worker* is the task that repeats
+the failed step, or else the nearest creator of that task that has not ended. The sleep of any other task may be a
+heartbeat or a deadline.
 
 An idle holder would not have been in its slot yet, so its timers must not count that wait. They are *paused* while
 another holder is busy, and start again whenever a slot is repaid.
@@ -15,17 +19,16 @@ from __future__ import annotations
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from weakref import WeakSet
 
 from telha_queue.workflows.overlap.calls import MAIN_ID, Branch, Event, Request
-from telha_queue.workflows.overlap.hooks import BranchTask
 from telha_queue.workflows.overlap.waiting import Waiting
 
-MAX_SLEEPS = 3
-"""A holder that sleeps more often without a step is polling, perhaps for a holder that has not been admitted."""
+MAX_SLEEPS = 100
+"""A task that sleeps more often without a step is assumed to be polling, perhaps for a holder that is not admitted."""
 
 _with_several_slots: WeakSet[asyncio.Semaphore] = WeakSet()
 """The semaphores that are known to have at least two slots. One run cannot tell, because other jobs may hold some."""
@@ -46,6 +49,8 @@ class _Use:
     """While some slots are lent, how many the run had before."""
     admitted: set[Branch] = field(default_factory=set)
     """The holders that may run steps while slots are lent."""
+    first_callers: dict[Branch, Branch] = field(default_factory=dict)
+    """Maps each holder to the task that has made its first new call, which is the one that had failed."""
 
     def holder_of(self, branch: Branch | None) -> Branch | None:
         """Return the task within whose slot a branch runs, which may be the branch itself."""
@@ -54,16 +59,11 @@ class _Use:
             child, branch = branch, branch.parent
         return child if child is not None and branch in self.spawners else branch
 
-    def is_work(self, event: Event) -> bool:
-        """Whether a thread or a sleep is its holder's work. Another task's sleep may be a heartbeat or a deadline."""
-        holder = self.holder_of(event.starter)
-        return holder is not None and (not event.is_timer or (holder is event.starter and holder.sleeps <= MAX_SLEEPS))
-
 
 class Slots:
-    """The semaphores of one run. `tasks` has the branches that have not ended, by id."""
+    """The semaphores of one run. `tasks` has the ids of the branches that have not ended."""
 
-    def __init__(self, waiting: Waiting, tasks: Mapping[int, BranchTask]) -> None:
+    def __init__(self, waiting: Waiting, tasks: Container[int]) -> None:
         self._waiting, self._tasks = waiting, tasks
         self._uses: defaultdict[asyncio.Semaphore, _Use] = defaultdict(_Use)
         self._lent: dict[asyncio.Semaphore, _Use] = {}
@@ -138,14 +138,16 @@ class Slots:
         return requests
 
     def _adjust_timers(self, admitted: list[Request], restart: Callable[[Event, float], None]) -> None:
-        """Pause the timers of idle holders and resume the others. A repayment gives the former their whole time."""
+        """Pause the timers of idle holders and resume the others. A repayment restarts those of idle holders."""
         busy = [(use, self._busy_holders(use, admitted)) for use in self._lent.values()]
         timers = [each for each in self._waiting.events.values() if each.delay > 0]
         idle = {
             timer: self._secs_left(timer)
             for use, holders in busy
             for timer in timers
-            if (holder := use.holder_of(timer.starter)) is not None and holder not in holders
+            if (holder := use.holder_of(timer.starter)) is not None
+            and holder not in holders
+            and not self._is_worker_sleep(use, timer)
         }
         changed = self._paused | idle if self._has_repaid else self._paused
         self._paused = idle if any(holders for _, holders in busy) else {}
@@ -161,6 +163,9 @@ class Slots:
 
     def _admit_to(self, use: _Use, requests: list[Request]) -> Iterator[Request]:
         use.admitted = {each for each in use.admitted if self._is_alive(each) and use.holder_of(each) is each}
+        for request in requests:
+            if (holder := use.holder_of(request.branch)) is not None:
+                use.first_callers.setdefault(holder, request.branch)
         if use.admitted.isdisjoint(self._busy_holders(use, requests)):
             use.admitted.clear()  # they may all be waiting for another holder, as for its lock
         for request in requests:
@@ -170,20 +175,24 @@ class Slots:
                 yield request
 
     def _busy_holders(self, use: _Use, requests: list[Request]) -> set[Branch]:
-        """Return the holders that have one of these calls or a step that has begun, or that are between steps."""
-        begun = set(self._waiting) - self._waiting.new.keys()
-        in_steps = {use.holder_of(each.branch) for each in (*requests, *begun)}
-        return {*filter(None, in_steps | self._between_steps(use))}
+        """Return the holders that are busy, given that these new calls may begin."""
+        waiting = self._waiting
+        in_steps = {use.holder_of(each.branch) for each in (*requests, *(set(waiting) - waiting.new.keys()))}
+        between_steps = {use.holder_of(each.starter) for each in waiting.events.values() if self._is_work(use, each)}
+        if between_steps:  # a thread beside a call that is held back
+            between_steps -= {use.holder_of(each.branch) for each in waiting.new}
+        return {*filter(None, in_steps | between_steps)}
 
-    def _between_steps(self, use: _Use) -> set[Branch | None]:
-        """Return the holders that sleep or have a thread, unless one of their tasks may wait for another holder."""
-        events = [each for each in self._waiting.events.values() if each.is_sleep or not each.is_timer]
-        if not (holders := {use.holder_of(each.starter) for each in events if use.is_work(each)}):
-            return holders
-        branches = {task.branch for task in self._tasks.values()}
-        blocked = branches - {each.starter for each in events} - {each.parent for each in branches}
-        held_back = {each.branch for each in self._waiting.new}
-        return holders - {*map(use.holder_of, blocked | held_back)}
+    def _is_work(self, use: _Use, event: Event) -> bool:
+        if not event.is_timer:
+            return True
+        return event.starter is not None and event.starter.sleeps <= MAX_SLEEPS and self._is_worker_sleep(use, event)
+
+    def _is_worker_sleep(self, use: _Use, event: Event) -> bool:
+        if not event.is_sleep or (holder := use.holder_of(event.starter)) is None:
+            return False
+        caller = use.first_callers.get(holder, holder)
+        return event.starter is next(filter(self._is_alive, caller.lineage()))
 
     def is_paused(self, event: Event) -> bool:
         """Whether it is a timer of a holder that has to wait."""
