@@ -404,3 +404,47 @@ def test_step_after_a_deadline_handles_it_although_another_task_was_interrupted(
 
     record = finish(Run(queue, flow_function), clock)
     assert (record.state, calls) == (JobState.COMPLETED, ["a", "log", "a"]), record.last_error
+
+
+async def in_a_later_task(flow, *args):
+    async def call():
+        await flow.step(*args)
+
+    await asyncio.create_task(call())
+
+
+@pytest.mark.parametrize("cancels_in_helper", [False, True])
+@pytest.mark.parametrize(
+    "go_on",
+    [
+        lambda flow, *args: asyncio.wait_for(flow.step(*args), 3600),
+        lambda flow, *args: asyncio.gather(flow.step(*args)),
+        lambda flow, *args: in_a_group(flow.step(*args)),
+        in_a_later_task,
+    ],
+)
+def test_step_in_a_new_task_handles_a_deadline_before_the_cancellation_arrives(queue, clock, go_on, cancels_in_helper):
+    calls, runs, helpers = Calls(a=[LookupError()]), [], []
+
+    async def flow_function(flow):
+        runs.append(None)
+
+        async def straggle():
+            await in_first_run_after(failing)
+            await flow.step("slow", asyncio.Event().wait)
+
+        async def cancel():
+            straggler.cancel()
+
+        failing, straggler = asyncio.create_task(flow.step("fetch", calls, "a")), asyncio.create_task(straggle())
+        await asyncio.wait([straggler], timeout=0.2 if len(runs) == 1 else 3600)
+        if cancels_in_helper:
+            helpers.append(asyncio.create_task(cancel()))
+        else:
+            straggler.cancel()
+        await go_on(flow, "log", calls, "log")
+        await failing
+        await flow.sleep("pause", 1)
+
+    record = finish(Run(queue, flow_function), clock)
+    assert (record.state, calls) == (JobState.COMPLETED, ["a", "log", "a"]), record.last_error

@@ -220,11 +220,17 @@ class Running:
         self._branches.wake()
 
     def _record_timeout(self, interruption: Interrupted, branch: Branch) -> None:
-        """Like an error, a timeout recurs in a retry only if it is handled. The task that cancels receives it too."""
-        canceller = branch.canceller or branch
-        if not any(each.branch is canceller for each in self._waiting.new):  # or else it has already handled it
+        """Like an error, a timeout recurs in a retry only if it is handled."""
+        waiting = self._waiting
+        receivers = {waiting.last_starter or branch, branch.canceller or branch}
+        # A cancellation takes a few passes of the loop to arrive, in which they may have gone on, also in new tasks.
+        for new in self._branches.created_after(waiting.last_fired):
+            if new.parent in receivers:
+                receivers.add(new)
+        if all(each.called_after != waiting.last_fired for each in receivers):  # or else one has already handled it
             self._replay.raised.add(interruption, branch)
-            self._replay.raised.pass_on(branch, canceller)
+            for receiver in receivers:
+                self._replay.raised.pass_on(branch, receiver)
 
     @property
     def is_cancelling_in_caller(self) -> bool:

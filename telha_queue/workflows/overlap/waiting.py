@@ -22,6 +22,8 @@ class Waiting:
         """The requests whose functions have returned, and the events that are due, oldest first."""
         self.last_fired = 0
         """The key of the last event that has begun a turn."""
+        self.last_starter: Branch | None = None
+        """The `Event.starter` of that event."""
 
     def __bool__(self) -> bool:
         return bool(self.requests or self.events)
@@ -81,5 +83,5 @@ class Waiting:
     def fire(self, event: Event) -> None:
         """Begin a turn with an event."""
         self.forget(event)
-        self.last_fired = event.key
+        self.last_fired, self.last_starter = event.key, event.starter
         event.fire()
