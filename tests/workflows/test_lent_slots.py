@@ -12,7 +12,6 @@ import pytest
 
 from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
-from telha_queue.workflows.overlap import slots as slots_module
 from telha_queue.workflows.overlap import stored, unwinding
 from tests.workflows.asyncio_programs import Flaky
 from tests.workflows.harness import Calls, Run, finish, pass_turns, with_anyio, with_timeout
@@ -486,8 +485,7 @@ def test_holder_that_polls_its_own_task_does_not_keep_the_holder_of_a_lock_waiti
     assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"ABCCaabbc"])
 
 
-def test_holder_that_polls_a_lock_does_not_keep_its_holder_waiting(queue, clock, monkeypatch):
-    monkeypatch.setattr(slots_module, "MAX_SLEEPS", 3)
+def test_holder_that_polls_a_lock_does_not_keep_its_holder_waiting(queue, clock):
     calls = failing("abC")
 
     async def flow_function(flow):
@@ -555,8 +553,7 @@ def test_thread_of_a_waiting_holder_does_not_keep_its_timeout_running(queue, clo
     assert sorted(calls) == [*"aabbccdde"]
 
 
-def test_sleep_of_a_polling_holder_ends_while_another_is_busy(queue, clock, monkeypatch):
-    monkeypatch.setattr(slots_module, "MAX_SLEEPS", 3)
+def test_sleep_of_a_polling_holder_ends_while_another_is_busy(queue, clock):
     calls = failing("abc")
 
     async def flow_function(flow):

@@ -223,7 +223,7 @@ class Running:
         """Like an error, a timeout recurs in a retry only if it is handled."""
         waiting = self._waiting
         receivers = {waiting.last_starter or branch, branch.canceller or branch}
-        # A cancellation takes a few passes of the loop to arrive, in which they may have gone on, also in new tasks.
+        # A cancellation takes a few passes of the loop to arrive, in which the receivers may have started new tasks.
         for new in self._branches.created_after(waiting.last_fired):
             if new.parent in receivers:
                 receivers.add(new)

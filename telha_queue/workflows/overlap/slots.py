@@ -5,12 +5,12 @@ tasks could then not make their stored calls. No step runs at that time, so ther
 Releases repay what was lent. Until they have, only as many holders as there are slots are *admitted* to run steps.
 They keep that right while any of them is busy. Otherwise they may be waiting for another holder, so others follow.
 
-A holder is *busy* while it has a step or a thread, or while its worker sleeps. Its *worker* is the task that repeats
-the failed step, or else the nearest creator of that task that has not ended. The sleep of any other task may be a
-heartbeat or a deadline.
+A holder is *busy* while it has a step or a thread, or while its lead task sleeps, up to `MAX_SLEEPS` times in a row.
+The *lead task* is the one that repeats the failed step, or else its nearest creator that has not ended. The sleep of
+any other task may be a heartbeat or a deadline.
 
-An idle holder would not have been in its slot yet, so its timers must not count that wait. They are *paused* while
-another holder is busy, and start again whenever a slot is repaid.
+An idle holder would not have been in its slot yet, so its timers must not count that wait. Except for the lead task's
+sleep, they are *paused* while another holder is busy, and start again whenever a slot is repaid.
 
 A lock, or a semaphore with one slot, is never lent. It may protect state that the failed task has already read.
 """
@@ -27,7 +27,7 @@ from weakref import WeakSet
 from telha_queue.workflows.overlap.calls import MAIN_ID, Branch, Event, Request
 from telha_queue.workflows.overlap.waiting import Waiting
 
-MAX_SLEEPS = 100
+MAX_SLEEPS = 3
 """A task that sleeps more often without a step is assumed to be polling, perhaps for a holder that is not admitted."""
 
 _with_several_slots: WeakSet[asyncio.Semaphore] = WeakSet()
@@ -50,7 +50,7 @@ class _Use:
     admitted: set[Branch] = field(default_factory=set)
     """The holders that may run steps while slots are lent."""
     first_callers: dict[Branch, Branch] = field(default_factory=dict)
-    """Maps each holder to the task that has made its first new call, which is the one that had failed."""
+    """Maps each holder to the task that has made its first new call, which is normally the one that had failed."""
 
     def holder_of(self, branch: Branch | None) -> Branch | None:
         """Return the task within whose slot a branch runs, which may be the branch itself."""
@@ -147,7 +147,7 @@ class Slots:
             for timer in timers
             if (holder := use.holder_of(timer.starter)) is not None
             and holder not in holders
-            and not self._is_worker_sleep(use, timer)
+            and not self._is_lead_sleep(use, timer)
         }
         changed = self._paused | idle if self._has_repaid else self._paused
         self._paused = idle if any(holders for _, holders in busy) else {}
@@ -186,9 +186,9 @@ class Slots:
     def _is_work(self, use: _Use, event: Event) -> bool:
         if not event.is_timer:
             return True
-        return event.starter is not None and event.starter.sleeps <= MAX_SLEEPS and self._is_worker_sleep(use, event)
+        return event.starter is not None and event.starter.sleeps <= MAX_SLEEPS and self._is_lead_sleep(use, event)
 
-    def _is_worker_sleep(self, use: _Use, event: Event) -> bool:
+    def _is_lead_sleep(self, use: _Use, event: Event) -> bool:
         if not event.is_sleep or (holder := use.holder_of(event.starter)) is None:
             return False
         caller = use.first_callers.get(holder, holder)
