@@ -229,7 +229,7 @@ class Program:
 
     async def failing_last(self, node, start):
         """The other children store their steps after one has failed, and in a retry, they wait for its slot."""
-        limit = asyncio.Semaphore(1 + int(node.number * 2))
+        limit = asyncio.Semaphore(2)
         await asyncio.wait(tasks := [start(self._limited(limit, child)) for child in node.children])
         return _joined(task.result() for task in tasks)
 
