@@ -503,8 +503,12 @@ def test_holder_that_polls_a_lock_does_not_keep_its_holder_waiting(queue, clock)
     assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"ABCCaabbc"])
 
 
+async def sleep_forever():
+    await asyncio.sleep(3600)  # sleep: is cancelled
+
+
 @pytest.mark.parametrize("limit", [each_acquires, in_helper_tasks])
-@pytest.mark.parametrize("helper", [partial(asyncio.sleep, 3600), lambda: asyncio.Queue().get()])
+@pytest.mark.parametrize("helper", [sleep_forever, lambda: asyncio.Queue().get()])
 def test_holder_keeps_its_turn_while_it_sleeps_between_steps(queue, clock, limit, helper):
     calls, sessions, sizes = failing("abcdef"), set(), []
 
