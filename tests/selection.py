@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from typing import Any
 from zlib import crc32
 
 import pytest
@@ -15,6 +17,11 @@ is_quick = False
 def scaled(count: int) -> int:
     """Return the number of rounds for a random or racing test: `count` in the full suite, a fifth in the quick one."""
     return max(2, count // QUICK_DIVISOR) if is_quick else count
+
+
+def quick_for(values: Iterable[Any], *chosen: Any) -> list[Any]:
+    """Return the values of a costly parameter, of which only the chosen ones are in the quick suite."""
+    return [pytest.param(each, marks=[pytest.mark.quick] if each in chosen else []) for each in values]
 
 
 def is_in_shard(item: pytest.Item, number: int, count: int) -> bool:

@@ -16,7 +16,7 @@ from tests.model import driver
 from tests.model.machine import Machine
 from tests.model.rules import ACME, RULES
 from tests.seed import SEED
-from tests.selection import scaled
+from tests.selection import quick_for, scaled
 
 EXAMPLES = int(os.environ.get("TELHA_ORACLE_EXAMPLES") or scaled(100))
 STEPS_PER_EXAMPLE = {
@@ -31,9 +31,8 @@ STEPS_PER_EXAMPLE = {
 }
 
 
-@pytest.mark.quick
 @pytest.mark.timeout(300)
-@pytest.mark.parametrize("profile", driver.PROFILES)
+@pytest.mark.parametrize("profile", quick_for(driver.PROFILES, "core", "full", "joins", "fair", "budgets"))
 def test_engine_matches_reference(engines, profile):
     _, failure = driver.explore(engines, profile, SEED, EXAMPLES * STEPS_PER_EXAMPLE[profile] // engines.slowdown)
     assert failure is None, failure

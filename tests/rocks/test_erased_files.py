@@ -8,8 +8,7 @@ from telha_queue import JobSpec, Queue, QueueConfig, Scope
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import StoreClosed
 from tests.owners import end_owners
-
-pytestmark = pytest.mark.quick
+from tests.selection import quick_for
 
 ACME, GLOBEX = Scope.named("acme-corporation"), Scope.named("globex")
 
@@ -41,7 +40,7 @@ def found_in(directory, scope):
     return {name for name, part in parts if any(part in content for content in files)}
 
 
-@pytest.mark.parametrize("place", ["wal", "sst"])
+@pytest.mark.parametrize("place", quick_for(["wal", "sst"], "wal"))
 @pytest.mark.parametrize(("mode", "durability"), [("exclusive", "sync"), ("exclusive", None), ("shared", None)])
 def test_no_file_has_the_payloads(request, tmp_path, mode, durability, place):
     request.addfinalizer(lambda: end_owners(tmp_path))
@@ -59,6 +58,7 @@ def test_no_file_has_the_payloads(request, tmp_path, mode, durability, place):
         assert queue.fsck().is_clean
 
 
+@pytest.mark.quick
 def test_erase_that_ended_before_the_rewrite_is_finished_after_a_restart(tmp_path, monkeypatch):
     def stop():
         raise StoreClosed

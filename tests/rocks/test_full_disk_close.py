@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.selection import quick_for
 from tests.torture.crash import mounts
 
 pytestmark = pytest.mark.linux(tool="mount")
@@ -40,8 +41,7 @@ def directory(tmp_path):
         yield disk / "queue"
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("attempt", range(5))
+@pytest.mark.parametrize("attempt", quick_for(range(5), 0))
 def test_close_while_a_flush_fails(directory, run_child, attempt):
     # Rarely, the flush takes the free page before the write that started it does.
     assert run_child(PROGRAM.format(free_bytes=4096), directory=directory) in (["1"], ["full", "1"])

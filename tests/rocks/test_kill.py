@@ -22,7 +22,7 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from tests.rocks.kill_worker import OPERATIONS
 from tests.seed import SEED
-from tests.selection import scaled
+from tests.selection import quick_for, scaled
 from tests.stats_checks import assert_stats_match
 
 CYCLES = int(os.environ.get("TELHA_KILL_CYCLES") or scaled(5))
@@ -49,8 +49,7 @@ def kill(path, run_and_kill):
     return run
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("durability", ["sync", "group", "os"])
+@pytest.mark.parametrize("durability", quick_for(["sync", "group", "os"], "sync", "group"))
 @pytest.mark.timeout(60 + 10 * CYCLES)
 def test_acknowledged_calls_survive_sigkill(path, kill, ldb, durability):
     rng = random.Random(f"{SEED} {durability}")

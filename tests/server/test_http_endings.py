@@ -155,7 +155,6 @@ def test_shutdown_while_a_tls_client_stays_after_a_bad_chunk(serve, dial_tls, ce
     assert logged_errors(caplog) == []
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize("data", [BAD_REQUEST, head(f"POST {ITEMS}", CHUNKED) + BAD_CHUNK])
 @pytest.mark.usefixtures("any_system")
 def test_400_disconnects_a_tls_client(serve, dial_tls, certificate, data):

@@ -52,7 +52,6 @@ def test_each_end_is_recorded(broker):
     assert len(summary(ended(broker, echo.delay("x" * 5000)))["result"]) == 256
 
 
-@pytest.mark.quick
 def test_requeue_needs_acks_late(broker, variant):
     job = ended(broker, end.delay("requeue"))
     assert (job.state, job.lease_generation) == ((JobState.COMPLETED, 2) if "late" in variant else (JobState.DEAD, 1))
