@@ -377,12 +377,9 @@ def test_tasks_that_poll_without_waiting_do_not_keep_a_step_from_beginning(queue
     assert Run(queue, flow_function).result() == 7
 
 
-async def in_a_group(coroutine):
-    async with asyncio.TaskGroup() as group:
-        group.create_task(coroutine)
-
-
-@pytest.mark.parametrize("wrap", [lambda step: step, lambda step: asyncio.wait_for(step, 3600), in_a_group])
+@pytest.mark.parametrize(
+    "wrap", [lambda step: step, lambda step: asyncio.wait_for(step, 3600), lambda step: in_group([step])]
+)
 @pytest.mark.parametrize("is_timer_in_helper", [False, True])
 def test_step_after_a_deadline_handles_it_although_another_task_was_interrupted(queue, clock, is_timer_in_helper, wrap):
     calls, runs = Calls(a=[LookupError()]), []
@@ -419,7 +416,7 @@ async def in_a_later_task(flow, *args):
     [
         lambda flow, *args: asyncio.wait_for(flow.step(*args), 3600),
         lambda flow, *args: asyncio.gather(flow.step(*args)),
-        lambda flow, *args: in_a_group(flow.step(*args)),
+        lambda flow, *args: in_group([flow.step(*args)]),
         in_a_later_task,
     ],
 )
