@@ -377,30 +377,53 @@ def test_tasks_that_poll_without_waiting_do_not_keep_a_step_from_beginning(queue
     assert Run(queue, flow_function).result() == 7
 
 
-@pytest.mark.parametrize(
-    "wrap", [lambda step: step, lambda step: asyncio.wait_for(step, 3600), lambda step: in_group([step])]
-)
-@pytest.mark.parametrize("is_timer_in_helper", [False, True])
-def test_step_after_a_deadline_handles_it_although_another_task_was_interrupted(queue, clock, is_timer_in_helper, wrap):
+def check_that_deadline_is_handled(queue, clock, *, straggle, end_at_deadline, log):
+    """One task fails, and the main task gives up on another. A retry must repeat only the step that has failed."""
     calls, runs = Calls(a=[LookupError()]), []
 
     async def flow_function(flow):
         runs.append(None)
 
-        async def straggle():
+        async def slow():
             await in_first_run_after(failing)
-            await wrap(flow.step("slow", asyncio.Event().wait))
+            await straggle(flow.step("slow", asyncio.Event().wait))
 
-        failing, straggler = asyncio.create_task(flow.step("fetch", calls, "a")), asyncio.create_task(straggle())
-        deadline = asyncio.wait([straggler], timeout=0.2 if len(runs) == 1 else 3600)
-        await (asyncio.create_task(deadline) if is_timer_in_helper else deadline)
-        straggler.cancel()
-        await flow.step("log", calls, "log")
+        failing, straggler = asyncio.create_task(flow.step("fetch", calls, "a")), asyncio.create_task(slow())
+        await end_at_deadline(straggler, 0.2 if len(runs) == 1 else 3600)
+        await log(flow, "log", calls, "log")
         await failing
         await flow.sleep("pause", 1)
 
     record = finish(Run(queue, flow_function), clock)
     assert (record.state, calls) == (JobState.COMPLETED, ["a", "log", "a"]), record.last_error
+
+
+async def wait_and_cancel(task, secs):
+    await asyncio.wait([task], timeout=secs)
+    task.cancel()
+
+
+async def wait_in_a_helper(task, secs):
+    await asyncio.create_task(asyncio.wait([task], timeout=secs))
+    task.cancel()
+
+
+async def cancel_in_a_helper(task, secs):
+    async def cancel():
+        task.cancel()
+
+    await asyncio.wait([task], timeout=secs)
+    return asyncio.create_task(cancel())
+
+
+@pytest.mark.parametrize(
+    "straggle", [lambda step: step, lambda step: asyncio.wait_for(step, 3600), lambda step: in_group([step])]
+)
+@pytest.mark.parametrize("end", [wait_and_cancel, wait_in_a_helper])
+def test_step_after_a_deadline_handles_it_although_another_task_was_interrupted(queue, clock, end, straggle):
+    check_that_deadline_is_handled(
+        queue, clock, straggle=straggle, end_at_deadline=end, log=lambda flow, *args: flow.step(*args)
+    )
 
 
 async def in_a_later_task(flow, *args):
@@ -410,9 +433,9 @@ async def in_a_later_task(flow, *args):
     await asyncio.create_task(call())
 
 
-@pytest.mark.parametrize("cancels_in_helper", [False, True])
+@pytest.mark.parametrize("end", [wait_and_cancel, cancel_in_a_helper])
 @pytest.mark.parametrize(
-    "go_on",
+    "log",
     [
         lambda flow, *args: asyncio.wait_for(flow.step(*args), 3600),
         lambda flow, *args: asyncio.gather(flow.step(*args)),
@@ -420,28 +443,5 @@ async def in_a_later_task(flow, *args):
         in_a_later_task,
     ],
 )
-def test_step_in_a_new_task_handles_a_deadline_before_the_cancellation_arrives(queue, clock, go_on, cancels_in_helper):
-    calls, runs, helpers = Calls(a=[LookupError()]), [], []
-
-    async def flow_function(flow):
-        runs.append(None)
-
-        async def straggle():
-            await in_first_run_after(failing)
-            await flow.step("slow", asyncio.Event().wait)
-
-        async def cancel():
-            straggler.cancel()
-
-        failing, straggler = asyncio.create_task(flow.step("fetch", calls, "a")), asyncio.create_task(straggle())
-        await asyncio.wait([straggler], timeout=0.2 if len(runs) == 1 else 3600)
-        if cancels_in_helper:
-            helpers.append(asyncio.create_task(cancel()))
-        else:
-            straggler.cancel()
-        await go_on(flow, "log", calls, "log")
-        await failing
-        await flow.sleep("pause", 1)
-
-    record = finish(Run(queue, flow_function), clock)
-    assert (record.state, calls) == (JobState.COMPLETED, ["a", "log", "a"]), record.last_error
+def test_step_in_a_new_task_handles_a_deadline_before_the_cancellation_arrives(queue, clock, log, end):
+    check_that_deadline_is_handled(queue, clock, straggle=lambda step: step, end_at_deadline=end, log=log)
