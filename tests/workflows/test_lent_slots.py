@@ -12,7 +12,7 @@ import pytest
 
 from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
-from telha_queue.workflows.overlap import stored, unwinding
+from telha_queue.workflows.overlap import admission, stored, unwinding
 from tests.workflows.asyncio_programs import Flaky
 from tests.workflows.harness import Calls, Run, finish, pass_turns, with_anyio, with_timeout
 
@@ -389,29 +389,6 @@ def test_timeout_of_the_failed_call_does_not_count_the_replay(queue, clock, expi
     assert sorted(calls) == [*"aab"]
 
 
-def test_heartbeat_of_one_holder_does_not_keep_the_sleep_of_another_from_ending(queue, clock):
-    calls = failing("abc")
-
-    async def flow_function(flow):
-        lock = asyncio.Lock()
-
-        async def beat(item):
-            for number in count():
-                await asyncio.sleep(0.005)  # sleep: is shorter than the other
-                await flow.step("beat", str, [item, number])
-
-        async def work(item):
-            await flow.step("fetch", calls, item)
-            heartbeat = asyncio.create_task(beat(item))
-            async with lock:
-                await asyncio.create_task(asyncio.sleep(0.05 * (item != "d")))  # sleep: is paused during each beat
-            heartbeat.cancel()
-
-        await each_acquires(asyncio.Semaphore(2), work, "abcd")
-
-    assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabbccd"])
-
-
 @pytest.mark.parametrize("wrap", [with_timeout, racing_a_sleep])
 def test_timeout_does_not_count_the_queue_of_lent_slots_for_a_shared_task(queue, clock, expire, wrap):
     """Each write takes `SECS`. With two slots, no item would wait for more than two."""
@@ -442,24 +419,6 @@ def test_timeout_does_not_count_the_queue_of_lent_slots_for_a_shared_task(queue,
     assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
 
 
-def test_sleep_outside_the_slots_does_not_keep_their_timeouts_from_expiring(queue, clock):
-    calls = failing("abcd")
-
-    async def flow_function(flow):
-        async def work(item):
-            await flow.step("fetch", calls, item)
-            with suppress(TimeoutError):
-                await with_timeout(asyncio.Event().wait(), 0.01)
-
-        watchdog = asyncio.create_task(asyncio.sleep(3600))  # sleep: is cancelled
-        try:
-            await each_acquires(asyncio.Semaphore(2), work, "abcde")
-        finally:
-            watchdog.cancel()
-
-    assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabbccdde"])
-
-
 @pytest.mark.parametrize("reports_progress", [False, True])
 def test_holder_that_polls_its_own_task_does_not_keep_the_holder_of_a_lock_waiting(queue, clock, reports_progress):
     calls = failing("abC")
@@ -485,15 +444,18 @@ def test_holder_that_polls_its_own_task_does_not_keep_the_holder_of_a_lock_waiti
     assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"ABCCaabbc"])
 
 
-def test_holder_that_polls_a_lock_does_not_keep_its_holder_waiting(queue, clock):
+@pytest.mark.parametrize("reports_progress", [False, True])
+def test_holder_that_polls_a_lock_does_not_keep_its_holder_waiting(queue, clock, reports_progress):
     calls = failing("abC")
 
     async def flow_function(flow):
-        lock = asyncio.Lock()
+        lock, numbers = asyncio.Lock(), count()
 
         async def work(item):
             await flow.step("fetch", calls, item)
             while lock.locked():
+                if reports_progress:
+                    await flow.step("progress", str, next(numbers))
                 await asyncio.sleep(0.005)  # sleep: polls
             async with lock:
                 await flow.step("save", calls, item.upper())
@@ -503,34 +465,174 @@ def test_holder_that_polls_a_lock_does_not_keep_its_holder_waiting(queue, clock)
     assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"ABCCaabbc"])
 
 
-async def sleep_forever():
-    await asyncio.sleep(3600)  # sleep: is cancelled
+class Sessions(set):
+    """Its methods are step functions. `peak` is the most that were open at once."""
+
+    def __init__(self, calls):
+        self.calls, self.peak = calls, 0
+
+    def open(self, item):
+        self.add(self.calls(item))
+        self.peak = max(self.peak, len(self))
 
 
-@pytest.mark.parametrize("limit", [each_acquires, in_helper_tasks])
-@pytest.mark.parametrize("helper", [sleep_forever, lambda: asyncio.Queue().get()])
-def test_holder_keeps_its_turn_while_it_sleeps_between_steps(queue, clock, limit, helper):
-    calls, sessions, sizes = failing("abcdef"), set(), []
-
-    def open_session(item):
-        sessions.add(calls(item))
-        sizes.append(len(sessions))
+@pytest.mark.parametrize("limit", [each_acquires, creator_acquires])
+def test_holder_keeps_its_turn_while_it_sleeps_between_steps(queue, clock, limit):
+    sessions = Sessions(failing("abcdef"))
 
     async def flow_function(flow):
         async def work(item):
-            heartbeat = asyncio.create_task(helper())
-            try:
-                await flow.step("open", open_session, item)
-                for page in range(5):
+            async with asyncio.timeout(3600):
+                await flow.step("open", sessions.open, item)
+                for _ in range(6):
                     await asyncio.sleep(0.002)  # sleep: a rate limit
-                    await asyncio.create_task(flow.step("read", str, [item, page]))
                 await flow.step("close", sessions.remove, item)
-            finally:
-                heartbeat.cancel()
 
         await limit(asyncio.Semaphore(2), work, "abcdefg")
 
-    assert (finish(Run(queue, flow_function), clock).state, max(sizes)) == (JobState.COMPLETED, 2)
+    assert (finish(Run(queue, flow_function), clock).state, sessions.peak) == (JobState.COMPLETED, 2)
+
+
+async def sleep_beside_a_helper():
+    helper = asyncio.create_task(asyncio.Queue().get())
+    await asyncio.sleep(0.002)  # sleep: could be a deadline for the helper
+    helper.cancel()
+
+
+async def wait_until_a_timeout():
+    with suppress(TimeoutError):
+        await with_timeout(asyncio.Event().wait(), 0.002)
+
+
+@pytest.mark.parametrize("wait", [sleep_beside_a_helper, wait_until_a_timeout])
+def test_holders_that_wait_between_steps_stop_the_retry_within_the_limit(monkeypatch, wait):
+    monkeypatch.setattr(admission, "STUCK_SECS", 0.02)
+    sessions, app = Sessions(failing("abcdef")), App("unused")
+
+    async def crawl(flow) -> None:
+        async def work(item):
+            await flow.step("open", sessions.open, item)
+            await wait()
+            await flow.step("close", sessions.remove, item)
+
+        await each_acquires(asyncio.Semaphore(2), work, "abcdefg")
+
+    workflow = app.workflow(crawl, max_attempts=3)
+    with app.testing():
+        with pytest.raises(JobFailed, match="more failed tasks than their semaphore has slots"):
+            (handle := workflow.enqueue()).result(86_400)
+        app.workflow(crawl, unordered_branches=True)
+        handle.retry()
+        handle.result(86_400)
+    assert (sessions.peak, sessions, sorted(sessions.calls)) == (2, set(), [*"aabbccddeeffg"])
+
+
+async def block_on(lock, _report):
+    async with lock:
+        pass
+
+
+async def poll(lock, report):
+    while lock.locked():
+        await report()
+        await asyncio.sleep(0.005)  # sleep: polls
+
+
+@pytest.mark.parametrize("wait", [block_on, poll])
+@pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for, racing_a_sleep])
+def test_holder_does_not_give_up_on_the_lock_of_one_that_is_held_back(queue, clock, monkeypatch, wait, wrap):
+    """Item c fails under the lock in its first step. The others have got further, and so go first in the retry."""
+    monkeypatch.setattr(admission, "STUCK_SECS", 0.1)
+    calls = failing("abc")
+
+    async def flow_function(flow):
+        lock = asyncio.Lock()
+
+        async def work(item):
+            if item == "c":
+                async with lock:
+                    return await flow.step("sign in", calls, item)
+            await flow.step("prepare", str, item)
+            await flow.step("fetch", calls, item)
+            try:
+                if item != "d":
+                    await wrap(wait(lock, partial(flow.step, "progress", str, item)), 0.05)
+            except (TimeoutError, asyncio.InvalidStateError):
+                await flow.step("skip", calls, "skip")
+
+        await each_acquires(asyncio.Semaphore(2), work, "abcd")
+
+    record = finish(Run(queue, flow_function, max_attempts=2), clock, runs=2)
+    assert "more failed tasks than their semaphore has slots" in record.last_error
+    assert "skip" not in calls
+
+
+def test_run_that_halts_does_not_store_the_timeout_of_a_holder_that_is_held_back(queue, clock, expire):
+    calls, runs = failing("abc"), []
+
+    async def fetch(item):
+        if item == "b" and len(runs) == 2:
+            expire()
+            await pass_turns(500)
+        return calls(item)
+
+    async def flow_function(flow):
+        runs.append(None)
+
+        async def work(item):
+            try:
+                await with_timeout(flow.step("fetch", fetch, item), SECS if item == "c" else 3600)
+            except TimeoutError:
+                await flow.step("skip", calls, "skip")
+            if item == "a" and len(runs) == 2:
+                await asyncio.gather(flow.step("equal", int), flow.step("equal", int))  # halts the run
+
+        await each_acquires(asyncio.Semaphore(2), work, "abcd")
+
+    if finish(run := Run(queue, flow_function), clock).state is JobState.DEAD:
+        run.retry()
+    assert (finish(run, clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabbccd"])
+
+
+def test_timeout_interrupts_the_hung_step_of_a_holder_that_has_slept(queue, clock):
+    calls, skipped = failing("abc"), []
+
+    async def flow_function(flow):
+        async def work(item):
+            await flow.step("fetch", calls, item)
+            try:
+                async with asyncio.timeout(0.02):
+                    await asyncio.sleep(0.001)  # sleep: a rate limit
+                    await flow.step("hang", lambda _: asyncio.Event().wait(), item)
+            except TimeoutError:
+                skipped.append(item)
+
+        await each_acquires(asyncio.Semaphore(2), work, "abcd")
+
+    assert (finish(Run(queue, flow_function), clock).state, set(skipped)) == (JobState.COMPLETED, {*"abcd"})
+
+
+def test_other_task_of_a_spawner_takes_no_place(queue, clock):
+    sessions = Sessions(failing("abcd"))
+
+    async def flow_function(flow):
+        async def watch(name):
+            for number in range(3):
+                await flow.step(name, str, number)
+            await asyncio.Event().wait()
+
+        async def work(item):
+            await flow.step("open", sessions.open, item)
+            await flow.step("close", sessions.remove, item)
+
+        watchers = [asyncio.create_task(watch(name)) for name in ("one", "two")]
+        try:
+            await creator_acquires(asyncio.Semaphore(2), work, "abcde")
+        finally:
+            for watcher in watchers:
+                watcher.cancel()
+
+    assert (finish(Run(queue, flow_function), clock).state, sessions.peak) == (JobState.COMPLETED, 2)
 
 
 def test_thread_of_a_waiting_holder_does_not_keep_its_timeout_running(queue, clock, expire):
