@@ -13,6 +13,8 @@ from telha_queue.workflows import CONTROL_TASKS, TaskSpec, read_steps, run_workf
 
 ACME = Scope.named("acme")
 DEATH = "the worker died (signal SIGSEGV)"
+SECS = 20
+"""How far the fixture `expire` moves the clock."""
 
 
 def workflow_task(function, kind="flow"):

@@ -14,22 +14,9 @@ from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
 from telha_queue.workflows.overlap import admission, stored, unwinding
 from tests.workflows.asyncio_programs import Flaky
-from tests.workflows.harness import Calls, Run, finish, pass_turns, with_anyio, with_timeout
+from tests.workflows.harness import SECS, Calls, Run, finish, pass_turns, with_anyio, with_timeout
 
 pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("short_stall")]
-
-SECS = 20
-
-
-@pytest.fixture
-def expire(monkeypatch):
-    """Return a function that moves the loop's clock past a timer of `SECS`, so that no test depends on its speed."""
-
-    def move():
-        loop = asyncio.get_running_loop()
-        monkeypatch.setattr(loop, "time", lambda time=loop.time: time() + SECS)
-
-    return move
 
 
 def failing(items, times=1):
@@ -120,7 +107,7 @@ async def checked_after_a_sleep(awaitable, secs):
 
 
 @pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for, racing_a_sleep, checked_after_a_sleep])
-def test_timeout_within_a_slot_does_not_count_the_wait_for_its_turn(queue, clock, expire, wrap):
+def test_timeout_within_a_slot_does_not_count_the_wait_for_its_place(queue, clock, expire, wrap):
     calls = failing("abcd")
 
     async def fetch(item):
@@ -141,7 +128,7 @@ def test_timeout_within_a_slot_does_not_count_the_wait_for_its_turn(queue, clock
 
 @pytest.mark.parametrize("limit", [each_acquires, creator_acquires])
 @pytest.mark.parametrize("make_inner", [asyncio.Lock, lambda: asyncio.Semaphore(2)])
-def test_holder_keeps_its_turn_while_it_waits_for_an_inner_limit(queue, clock, limit, make_inner):
+def test_holder_keeps_its_place_while_it_waits_for_an_inner_limit(queue, clock, limit, make_inner):
     calls, sessions, sizes = failing("abcdefgh"), set(), []
 
     async def open_session(item):
@@ -476,19 +463,19 @@ class Sessions(set):
         self.peak = max(self.peak, len(self))
 
 
-@pytest.mark.parametrize("limit", [each_acquires, creator_acquires])
-def test_holder_keeps_its_turn_while_it_sleeps_between_steps(queue, clock, limit):
+@pytest.mark.parametrize("limit", [each_acquires, in_helper_tasks, creator_acquires])
+@pytest.mark.parametrize("wrap", [with_timeout, asyncio.wait_for])
+def test_holder_keeps_its_place_while_it_sleeps_between_steps(queue, clock, limit, wrap):
     sessions = Sessions(failing("abcdef"))
 
     async def flow_function(flow):
         async def work(item):
-            async with asyncio.timeout(3600):
-                await flow.step("open", sessions.open, item)
-                for _ in range(6):
-                    await asyncio.sleep(0.002)  # sleep: a rate limit
-                await flow.step("close", sessions.remove, item)
+            await flow.step("open", sessions.open, item)
+            for _ in range(6):
+                await asyncio.sleep(0.002)  # sleep: a rate limit
+            await flow.step("close", sessions.remove, item)
 
-        await limit(asyncio.Semaphore(2), work, "abcdefg")
+        await limit(asyncio.Semaphore(2), lambda item: wrap(work(item), 3600), "abcdefg")
 
     assert (finish(Run(queue, flow_function), clock).state, sessions.peak) == (JobState.COMPLETED, 2)
 
@@ -519,7 +506,7 @@ def test_holders_that_wait_between_steps_stop_the_retry_within_the_limit(monkeyp
 
     workflow = app.workflow(crawl, max_attempts=3)
     with app.testing():
-        with pytest.raises(JobFailed, match="more failed tasks than their semaphore has slots"):
+        with pytest.raises(JobFailed, match="failed tasks under a semaphore with 2 slots"):
             (handle := workflow.enqueue()).result(86_400)
         app.workflow(crawl, unordered_branches=True)
         handle.retry()
@@ -527,43 +514,49 @@ def test_holders_that_wait_between_steps_stop_the_retry_within_the_limit(monkeyp
     assert (sessions.peak, sessions, sorted(sessions.calls)) == (2, set(), [*"aabbccddeeffg"])
 
 
-async def block_on(lock, _report):
-    async with lock:
-        pass
-
-
-async def poll(lock, report):
-    while lock.locked():
-        await report()
-        await asyncio.sleep(0.005)  # sleep: polls
-
-
-@pytest.mark.parametrize("wait", [block_on, poll])
+@pytest.mark.parametrize("polls", [False, True])
 @pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for, racing_a_sleep])
-def test_holder_does_not_give_up_on_the_lock_of_one_that_is_held_back(queue, clock, monkeypatch, wait, wrap):
+def test_holder_does_not_give_up_on_the_lock_of_one_that_is_held_back(queue, clock, expire, monkeypatch, polls, wrap):
     """Item c fails under the lock in its first step. The others have got further, and so go first in the retry."""
-    monkeypatch.setattr(admission, "STUCK_SECS", 0.1)
-    calls = failing("abc")
+    monkeypatch.setattr(admission, "STUCK_SECS", 20 * SECS)
+    calls, numbers = failing("abc"), count()
+
+    async def let_time_pass():
+        while True:
+            await asyncio.sleep(0.01)  # sleep: lets the holders begin to wait
+            expire()
 
     async def flow_function(flow):
         lock = asyncio.Lock()
 
+        async def use_lock():
+            while polls and lock.locked():
+                await flow.step("progress", str, next(numbers))
+                await asyncio.sleep(0.005)  # sleep: polls
+            async with lock:
+                pass
+
         async def work(item):
             if item == "c":
                 async with lock:
-                    return await flow.step("sign in", calls, item)
+                    await flow.step("sign in", calls, item)
+                return
             await flow.step("prepare", str, item)
             await flow.step("fetch", calls, item)
-            try:
-                if item != "d":
-                    await wrap(wait(lock, partial(flow.step, "progress", str, item)), 0.05)
-            except (TimeoutError, asyncio.InvalidStateError):
-                await flow.step("skip", calls, "skip")
+            if item != "d":
+                try:
+                    await wrap(use_lock(), 10 * SECS)
+                except (TimeoutError, asyncio.InvalidStateError):
+                    await flow.step("skip", calls, "skip")
 
-        await each_acquires(asyncio.Semaphore(2), work, "abcd")
+        ticker = asyncio.create_task(let_time_pass(), context=Context()) if calls else asyncio.Future()
+        try:
+            await each_acquires(asyncio.Semaphore(2), work, "abcd")
+        finally:
+            ticker.cancel()
 
     record = finish(Run(queue, flow_function, max_attempts=2), clock, runs=2)
-    assert "more failed tasks than their semaphore has slots" in record.last_error
+    assert "failed tasks under a semaphore with 2 slots" in record.last_error
     assert "skip" not in calls
 
 
@@ -589,27 +582,39 @@ def test_run_that_halts_does_not_store_the_timeout_of_a_holder_that_is_held_back
 
         await each_acquires(asyncio.Semaphore(2), work, "abcd")
 
-    if finish(run := Run(queue, flow_function), clock).state is JobState.DEAD:
-        run.retry()
+    run = Run(queue, flow_function)
+    assert "InvalidStep" in finish(run, clock).last_error
+    run.retry()
     assert (finish(run, clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabbccd"])
 
 
-def test_timeout_interrupts_the_hung_step_of_a_holder_that_has_slept(queue, clock):
-    calls, skipped = failing("abc"), []
+@pytest.mark.parametrize(("sleeps_within", "times"), [(False, 1), (True, 2)])
+def test_timeout_interrupts_the_hung_step_of_a_holder_that_sleeps(queue, clock, expire, sleeps_within, times):
+    calls, hangs = failing("abc"), []
+
+    async def hang():
+        while True:
+            hangs.append(expire())
+            await pass_turns(500)
 
     async def flow_function(flow):
         async def work(item):
             await flow.step("fetch", calls, item)
-            try:
-                async with asyncio.timeout(0.02):
-                    await asyncio.sleep(0.001)  # sleep: a rate limit
-                    await flow.step("hang", lambda _: asyncio.Event().wait(), item)
-            except TimeoutError:
-                skipped.append(item)
+            if item == "a":
+                await asyncio.sleep(0.001)  # sleep: a rate limit
+                with suppress(TimeoutError):
+                    async with asyncio.timeout(SECS):
+                        await asyncio.sleep(0.001 * sleeps_within)  # sleep: a rate limit
+                        await flow.step("hang", hang)
+                await asyncio.sleep(0.001)  # sleep: a rate limit
+                has_ended.set()
+            elif item != "d":
+                await has_ended.wait()
 
+        has_ended = asyncio.Event()
         await each_acquires(asyncio.Semaphore(2), work, "abcd")
 
-    assert (finish(Run(queue, flow_function), clock).state, set(skipped)) == (JobState.COMPLETED, {*"abcd"})
+    assert (finish(Run(queue, flow_function, max_attempts=2), clock).state, len(hangs)) == (JobState.COMPLETED, times)
 
 
 def test_other_task_of_a_spawner_takes_no_place(queue, clock):
@@ -659,7 +664,7 @@ def test_thread_of_a_waiting_holder_does_not_keep_its_timeout_running(queue, clo
     assert sorted(calls) == [*"aabbccdde"]
 
 
-def test_sleep_of_a_polling_holder_ends_while_another_is_busy(queue, clock):
+def test_sleep_of_a_holder_ends_while_another_is_busy(queue, clock):
     calls = failing("abc")
 
     async def flow_function(flow):
@@ -669,7 +674,7 @@ def test_sleep_of_a_polling_holder_ends_while_another_is_busy(queue, clock):
             await flow.step("fetch", calls, item)
             if item == "a":
                 for _ in range(10):
-                    await asyncio.sleep(0.001)  # sleep: looks like a poll
+                    await asyncio.sleep(0.001)  # sleep: a rate limit
                 is_ready.set()
             while item == "b" and not is_ready.is_set():
                 await flow.step("status", str, next(numbers))

@@ -56,6 +56,11 @@ class Running:
         """Call a function that uses the replay. See `Writes.submit`."""
         return self._writes.submit(blocking, overlaps=True)
 
+    @property
+    def is_draining(self) -> bool:
+        """Whether the running steps must end first, after a failure or a cancellation, or because the run ends."""
+        return bool(self.failed or self.cancelled or (self._replay.is_ending and self._replay.is_in_step))
+
     def end_turn(self) -> None:
         """Record that the tasks are idle, so that the calls which are waiting are in progress together."""
         self.is_after_event = False

@@ -34,9 +34,9 @@ class Use:
     taken: int = 0
     waiters: set[Branch] = field(default_factory=set)
     acquirers: dict[Branch, int] = field(default_factory=dict)
-    """Maps each to the number of tasks that it had created when it acquired its last slot."""
+    """Maps each task that has acquired a slot to the number of tasks that it had created when it last did."""
     spawners: dict[Branch, set[int]] = field(default_factory=dict)
-    """Maps each to the `Branch.number` of its tasks that are holders."""
+    """Maps each spawner to the `Branch.creation_index` of its tasks that are holders."""
     lent: int = 0
     size: int = 0
     """While some slots are lent, how many the run had before."""
@@ -50,7 +50,12 @@ class Use:
             child, branch = branch, branch.parent
         if branch is None or (numbers := self.spawners.get(branch)) is None:
             return branch
-        return child if child is not None and child.number in numbers else None
+        return child if child is not None and child.creation_index in numbers else None
+
+    def remove(self, holder: Branch) -> None:
+        """Forget a holder, which has either acquired its slot or been given it."""
+        if self.acquirers.pop(holder, None) is None and holder.parent is not None:
+            self.spawners[holder.parent].discard(holder.creation_index)
 
 
 class Slots:
@@ -66,7 +71,7 @@ class Slots:
     def acquiring(self, semaphore: asyncio.Semaphore, branch: Branch) -> Iterator[None]:
         """Surround a branch's wait for a slot."""
         use = self._uses[semaphore]
-        if branch in use.acquirers:
+        if branch in use.acquirers:  # only now is it known to have given its first slot away
             use.spawners.setdefault(branch, {use.acquirers[branch]})
         use.waiters.add(branch)
         try:
@@ -84,10 +89,8 @@ class Slots:
         """Record that a branch releases a slot, and return whether that was a lent one, which must not become free."""
         use = self._uses[semaphore]
         use.taken -= 1
-        if (holder := use.holder_of(branch)) in use.acquirers:
-            del use.acquirers[holder]
-        elif holder is not None and holder.parent is not None:
-            use.spawners[holder.parent].discard(holder.number)
+        if (holder := use.holder_of(branch)) is not None:
+            use.remove(holder)
         if not use.lent:
             if not (use.taken or use.waiters):
                 del self._uses[semaphore]
@@ -118,17 +121,17 @@ class Slots:
         return has_one_task_per_slot and len(self.holders(use)) == use.taken
 
     def holders(self, use: Use) -> list[Branch]:
-        """Return those whose tasks have not ended."""
+        """Return the holders whose tasks have not ended."""
         holders = [each for each in use.acquirers if each not in use.spawners and self.is_alive(each)]
         if use.spawners:
-            branches = (task.branch for task in self._tasks.values())
-            holders += (each for each in branches if each.parent and each.number in use.spawners.get(each.parent, ()))
+            spawned = (task.branch for task in self._tasks.values() if task.branch.parent in use.spawners)
+            holders += (each for each in spawned if each not in use.acquirers and use.holder_of(each) is each)
         return holders
 
     def is_alive(self, branch: Branch) -> bool:
         """Whether the task of a branch has not ended."""
         return branch.id == MAIN_ID or branch.id in self._tasks
 
-    def exceeded(self) -> list[Use]:
+    def uses_with_lent_slots(self) -> list[Use]:
         """Return the uses that have lent slots. An outer semaphore comes first, because it is acquired first."""
         return [each for each in self._uses.values() if each.lent]

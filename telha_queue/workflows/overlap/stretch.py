@@ -226,14 +226,6 @@ class StretchReplay(Replay):
             f"That step, all later ones and the failed step then run again{option}{cause}"
         )
 
-    def holders_stuck(self) -> StepMismatch:
-        """Return the error for a retry that cannot keep within the limit of a semaphore."""
-        return StepMismatch(
-            "the retry has more failed tasks than their semaphore has slots, and those that may go on are all waiting "
-            "between steps, perhaps for one that may not. Move such waits into the steps' functions"
-            f"{_UNORDERED_RETRY}"
-        )
-
     def _skip_open_step(self) -> None:
         assert self.open_step is not None
         self.new_events[:0] = self.open_step.events  # the next step replaces its row

@@ -56,6 +56,10 @@ class Waiting:
         request.branch.wake_ups = 0
         request.value = request.call.error = None
 
+    def timers(self) -> list[Event]:
+        """Return the timers, except those that had expired on entry."""
+        return [each for each in self.events.values() if each.delay > 0]
+
     def thread_of(self, branch_id: int) -> Event | None:
         """Return a thread that a branch has started, and whose end it has not received."""
         threads = (each for each in self.events.values() if not each.is_timer)
