@@ -5,7 +5,7 @@ import threading
 from contextlib import suppress
 from contextvars import Context
 from functools import partial
-from itertools import count
+from itertools import count, product
 
 import anyio
 import pytest
@@ -494,6 +494,7 @@ async def wait_until_a_timeout():
 @pytest.mark.parametrize("wait", [sleep_beside_a_helper, wait_until_a_timeout])
 def test_holders_that_wait_between_steps_stop_the_retry_within_the_limit(monkeypatch, wait):
     monkeypatch.setattr(admission, "STUCK_SECS", 0.02)
+    monkeypatch.setattr(unwinding, "UNWIND_SECS", 3600)  # the halted run must end by resuming the paused timers
     sessions, app = Sessions(failing("abcdef")), App("unused")
 
     async def crawl(flow) -> None:
@@ -506,7 +507,7 @@ def test_holders_that_wait_between_steps_stop_the_retry_within_the_limit(monkeyp
 
     workflow = app.workflow(crawl, max_attempts=3)
     with app.testing():
-        with pytest.raises(JobFailed, match="failed tasks under a semaphore with 2 slots"):
+        with pytest.raises(JobFailed, match="tasks under a semaphore with 2 slots"):
             (handle := workflow.enqueue()).result(86_400)
         app.workflow(crawl, unordered_branches=True)
         handle.retry()
@@ -514,50 +515,103 @@ def test_holders_that_wait_between_steps_stop_the_retry_within_the_limit(monkeyp
     assert (sessions.peak, sessions, sorted(sessions.calls)) == (2, set(), [*"aabbccddeeffg"])
 
 
-@pytest.mark.parametrize("polls", [False, True])
-@pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for, racing_a_sleep])
-def test_holder_does_not_give_up_on_the_lock_of_one_that_is_held_back(queue, clock, expire, monkeypatch, polls, wrap):
+async def let_time_pass(expire):
+    while True:
+        await asyncio.sleep(0.01)  # sleep: lets the holders begin to wait
+        expire()
+
+
+async def block_on(lock, _report):
+    async with lock:
+        pass
+
+
+async def poll(lock, _report):
+    while lock.locked():
+        await asyncio.sleep(0.005)  # sleep: polls
+
+
+async def poll_and_report(lock, report):
+    while lock.locked():
+        await report()
+        await asyncio.sleep(0.005)  # sleep: polls
+
+
+async def without_timeout(awaitable, _secs):
+    await awaitable
+
+
+@pytest.mark.parametrize(
+    ("wait", "inner", "outer"),
+    [
+        *product([block_on, poll, poll_and_report], [with_timeout, with_anyio, asyncio.wait_for], [without_timeout]),
+        *product([block_on, poll, poll_and_report], [racing_a_sleep], [without_timeout]),
+        *product([block_on, poll, poll_and_report], [without_timeout], [with_timeout, asyncio.wait_for]),
+        *product([block_on, poll], [without_timeout], [without_timeout]),
+    ],
+)
+def test_holder_does_not_give_up_on_the_lock_of_one_held_back(queue, clock, expire, monkeypatch, wait, inner, outer):
     """Item c fails under the lock in its first step. The others have got further, and so go first in the retry."""
-    monkeypatch.setattr(admission, "STUCK_SECS", 20 * SECS)
+    monkeypatch.setattr(admission, "STUCK_SECS", 12 * SECS)
     calls, numbers = failing("abc"), count()
 
-    async def let_time_pass():
-        while True:
-            await asyncio.sleep(0.01)  # sleep: lets the holders begin to wait
-            expire()
-
     async def flow_function(flow):
-        lock = asyncio.Lock()
-
-        async def use_lock():
-            while polls and lock.locked():
-                await flow.step("progress", str, next(numbers))
-                await asyncio.sleep(0.005)  # sleep: polls
-            async with lock:
-                pass
+        lock, slots = asyncio.Lock(), asyncio.Semaphore(2)
 
         async def work(item):
-            if item == "c":
-                async with lock:
-                    await flow.step("sign in", calls, item)
-                return
-            await flow.step("prepare", str, item)
-            await flow.step("fetch", calls, item)
-            if item != "d":
-                try:
-                    await wrap(use_lock(), 10 * SECS)
-                except (TimeoutError, asyncio.InvalidStateError):
-                    await flow.step("skip", calls, "skip")
+            async with slots:
+                if item == "c":
+                    async with lock:
+                        await flow.step("sign in", calls, item)
+                    return
+                await flow.step("prepare", str, item)
+                await flow.step("fetch", calls, item)
+                if item != "d":
+                    await inner(wait(lock, lambda: flow.step("progress", str, next(numbers))), 10 * SECS)
 
-        ticker = asyncio.create_task(let_time_pass(), context=Context()) if calls else asyncio.Future()
+        async def work_or_skip(item):
+            try:
+                await outer(work(item), 10 * SECS)
+            except (TimeoutError, asyncio.InvalidStateError):
+                await flow.step("skip", calls, "skip")
+
+        ticker = asyncio.create_task(let_time_pass(expire), context=Context()) if calls else asyncio.Future()
         try:
-            await each_acquires(asyncio.Semaphore(2), work, "abcd")
+            await all_then_raise(map(work_or_skip, "abcd"))
         finally:
             ticker.cancel()
 
     record = finish(Run(queue, flow_function, max_attempts=2), clock, runs=2)
-    assert "failed tasks under a semaphore with 2 slots" in record.last_error
+    assert "tasks under a semaphore with 2 slots" in record.last_error
     assert "skip" not in calls
+
+
+def test_timeout_interrupts_a_step_outside_the_slots_for_which_the_holders_wait(queue, clock, expire, monkeypatch):
+    """The step runs for longer than `STUCK_SECS`."""
+    monkeypatch.setattr(admission, "STUCK_SECS", SECS / 2)
+    calls = failing("abcdef")
+
+    async def hang():
+        while True:
+            await pass_turns(500)
+            expire()
+
+    async def flow_function(flow):
+        lock, slots = asyncio.Lock(), asyncio.Semaphore(2)
+
+        async def work(item):
+            async with slots:
+                await flow.step("fetch", calls, item)
+                if item not in "ag":
+                    await block_on(lock, None)
+            if item == "a":
+                async with lock:
+                    with suppress(TimeoutError):
+                        await with_timeout(flow.step("publish", hang), 2.5 * SECS)
+
+        await all_then_raise(map(work, "abcdefg"))
+
+    assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
 
 
 def test_run_that_halts_does_not_store_the_timeout_of_a_holder_that_is_held_back(queue, clock, expire):

@@ -1,4 +1,4 @@
-"""A timeout does not count the time for which its call waits for the running steps of other tasks."""
+"""A timeout does not count the time for which the running steps of other tasks hold up the run."""
 
 import asyncio
 import threading
@@ -8,16 +8,17 @@ import pytest
 
 from telha_queue import JobState
 from telha_queue.worker import Worker
+from telha_queue.workflows.overlap.pauses import MAX_PAUSE_SECS
 from tests.workflows.asyncio_programs import Flaky
-from tests.workflows.harness import ACME, SECS, Calls, Run, finish, pass_turns, with_anyio, with_timeout, workflow_task
+from tests.workflows.harness import ACME, SECS, Calls, Run, finish, pass_turns, with_timeout, workflow_task
 
 pytestmark = pytest.mark.quick
 
 
-@pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for])
+@pytest.mark.parametrize("wrap", [with_timeout, asyncio.wait_for])
 @pytest.mark.parametrize("error", [Flaky, ConnectionError])
 def test_item_does_not_time_out_while_an_error_waits_for_a_slow_step(queue, clock, expire, wrap, error):
-    """Item a fails, and b then has to wait before its second step, until the slow step of c has ended."""
+    """Item a fails. Until the slow step of c has ended, b waits for its second step, and d for a slot."""
     calls, has_fetched = Calls(a=[error()]), []
 
     async def fetch(item):
@@ -31,21 +32,52 @@ def test_item_does_not_time_out_while_an_error_waits_for_a_slow_step(queue, cloc
             await pass_turns(100)
 
     async def flow_function(flow):
+        slots = asyncio.Semaphore(3)
+
         async def process(item):
-            await flow.step("fetch", fetch, item)
-            has_fetched.append(item)
-            await flow.step("save", calls, item.upper())
+            async with slots:
+                await flow.step("fetch", fetch, item)
+                has_fetched.append(item)
+                await flow.step("save", calls, item.upper())
 
         async def process_or_skip(item):
             with suppress(TimeoutError):
-                await wrap(process(item), 3600 if item == "c" else SECS)
+                await wrap(process(item), 3600 if item in "ac" else SECS)
 
-        for outcome in await asyncio.gather(*map(process_or_skip, "abc"), return_exceptions=True):
+        for outcome in await asyncio.gather(*map(process_or_skip, "abcd"), return_exceptions=True):
             if outcome is not None:
                 raise outcome
 
     assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
-    assert sorted(calls) == [*"ABCaabc"]
+    assert sorted(calls) == [*"ABCDaabcd"]
+
+
+@pytest.mark.parametrize(("is_failed_task", "hung_secs"), [(True, SECS), (False, MAX_PAUSE_SECS + SECS)])
+def test_timeout_of_another_task_can_end_a_hung_step(queue, expire, is_failed_task, hung_secs):
+    moves = []
+
+    async def hang():
+        while True:
+            await pass_turns(100)
+            moves.append(expire())
+
+    async def flow_function(flow):
+        backup = asyncio.create_task(flow.step("backup", hang))
+
+        async def primary():
+            await with_timeout(flow.step("primary", int, "x"), SECS / 2 if is_failed_task else 3600)
+
+        async def watch():
+            await with_timeout(asyncio.Event().wait(), 3600 if is_failed_task else SECS / 2)
+
+        tasks = [backup, asyncio.create_task(primary()), asyncio.create_task(watch())]
+        await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+
+    Run(queue, flow_function).result()
+    assert len(moves) * SECS == hung_secs
 
 
 def test_timeout_goes_on_with_the_time_that_it_had_left(queue, expire):

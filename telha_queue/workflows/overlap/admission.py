@@ -2,11 +2,11 @@
 
 Only as many holders as there are slots are *admitted*, each until it releases its slot. The others are held back.
 An admitted holder may need something from one of those, such as its lock, and must not give up for that reason.
-A holder's timers therefore run only while it is *busy*: it is admitted, and has a step, a thread or a plain sleep.
-If no holder has been busy for `STUCK_SECS`, the run halts.
+A holder's timers therefore run only while it is admitted, and has a step, a thread or a plain sleep. If no holder has
+had a step or a thread for `STUCK_SECS`, not counting the sleep that has followed it, the run halts.
 
-A sleep is *plain* if every other task in its slot is waiting for it, and no timeout of the slot is overdue. Any other
-sleep may be a deadline for another task, or a poll.
+A sleep is *plain* if every other task in its slot is waiting for it, and no timeout around it has been restarted. Any
+other sleep may be a deadline for another task, or a poll.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from __future__ import annotations
 import asyncio
 
 from telha_queue.workflows.overlap.branches import Branches
-from telha_queue.workflows.overlap.calls import Branch, Event, Request
+from telha_queue.workflows.overlap.calls import Branch, Event, Request, lineages
 from telha_queue.workflows.overlap.slots import Use
 from telha_queue.workflows.overlap.waiting import Waiting
 from telha_queue.workflows.replay import StepMismatch
@@ -28,38 +28,43 @@ class Admission:
 
     def __init__(self, waiting: Waiting, branches: Branches) -> None:
         self._waiting, self._branches, self._slots = waiting, branches, branches.slots
-        self.idle_timers: set[Event] = set()
-        """The timers that must be paused."""
+        self.waiting_timers: set[Event] = set()
+        """The timers of the holders that have to wait. They must be paused."""
         self.stuck_at: float | None = None
-        """While slots are lent and no holder is busy, the loop's time at which `STUCK_SECS` will have passed."""
+        """While slots are lent and no holder has a step or a thread, the loop's time at which to halt."""
         self._around_sleeps: set[Event] = set()
         """The timeouts that have run during a plain sleep."""
-        self._overdue: set[Event] = set()
-        """The timeouts that have then come due, and were restarted."""
+        self._restarted: set[Event] = set()
+        """The timeouts that have then come due; see `_restart_due_timeouts`."""
 
     def admit(self, requests: list[Request]) -> list[Request]:
-        """Return the new calls that may begin, and update `idle_timers` and `stuck_at`."""
+        """Return the new calls that may begin. Also restarts timeouts, and sets `waiting_timers` and `stuck_at`."""
         if not self._slots.lent:
-            self.idle_timers.clear()
+            self.waiting_timers.clear()
             self.stuck_at = None
             return requests
         uses, timers = self._slots.uses_with_lent_slots(), self._waiting.timers()
         for index, use in enumerate(uses):
             self._admit_holders(use, outer=uses[:index])
         requests = [each for each in requests if _is_admitted(each.branch, uses)]
-        self._restart_overdue(timers)
+        self._restart_due_timeouts(timers)
         working = [each.branch for each in requests] + self._in_steps_or_threads()
-        for use in uses:
-            working += self._plain_sleepers(use, uses, timers)
-        self._find_idle_timers(uses, working, timers)
+        sleeps = [each for use in uses for each in self._plain_sleeps(use, uses, timers)]
+        going_on = working + [each.starter for each in sleeps]
+        self.waiting_timers = {each for use in uses for each in _timers_of_other_holders(use, going_on, timers)}
+        if any(use.holder_of(each) in use.admitted for use in uses for each in working):
+            self.stuck_at = None
+        elif self.stuck_at is None:
+            sleep_secs = max((each.delay for each in sleeps), default=0)
+            self.stuck_at = asyncio.get_running_loop().time() + sleep_secs + STUCK_SECS
         return requests
 
     def mismatch(self) -> StepMismatch:
         """Return the error for a run that is stuck."""
         use = self._slots.uses_with_lent_slots()[0]
         return StepMismatch(
-            f"the retry has made no progress for {STUCK_SECS} seconds. It repeats {use.taken} failed tasks under a "
-            f"semaphore with {use.size} slots, and the {use.size} that have resumed are waiting outside a step. Move "
+            f"the retry has made no progress for {STUCK_SECS} seconds. It resumes {use.taken} tasks under a "
+            f"semaphore with {use.size} slots, and the {use.size} that go first are waiting outside a step. Move "
             "that wait into a step's function, or declare the workflow with unordered_branches=True if the order of "
             "the steps does not matter. Then retry the job"
         )
@@ -76,16 +81,16 @@ class Admission:
             candidates.sort(key=lambda each: (-each.steps_received, each.last_step))
             use.admitted.update(candidates[:free])
 
-    def _restart_overdue(self, timers: list[Event]) -> None:
-        """Restart a timeout that may be due only because its holder has been polling for one that is held back.
+    def _restart_due_timeouts(self, timers: list[Event]) -> None:
+        """Restart a timeout that may be due only because a holder has been polling for one that is held back.
 
-        It can then expire during a step, but not during a sleep, because the holder's sleeps are no longer plain.
+        It can then expire during a step, but not during a sleep, because the sleeps within it are no longer plain.
         """
-        self._overdue.intersection_update(timers)
+        self._restarted.intersection_update(timers)
         self._around_sleeps.intersection_update(timers)
         for timer in [each for each in self._around_sleeps if each in self._waiting.ready]:
             self._around_sleeps.remove(timer)
-            self._overdue.add(timer)
+            self._restarted.add(timer)
             self._branches.restart_timer(timer)
 
     def _in_steps_or_threads(self) -> list[Branch | None]:
@@ -93,33 +98,33 @@ class Admission:
         in_threads = (each.starter for each in waiting.events.values() if not each.is_timer)
         return [*(each.branch for each in waiting if each not in waiting.new), *in_threads]
 
-    def _plain_sleepers(self, use: Use, uses: list[Use], timers: list[Event]) -> set[Branch | None]:
-        """Return the holders that are in a plain sleep, and record the timeouts around those sleeps."""
-        sleeping = (each.starter for each in timers if each.is_sleep)
-        holders = {use.holder_of(each) for each in sleeping if _is_admitted(each, uses)} - {None}
-        if not holders:
-            return holders
-        holders -= {use.holder_of(each.starter) for each in self._overdue}
+    def _plain_sleeps(self, use: Use, uses: list[Use], timers: list[Event]) -> list[Event]:
+        """Return the plain sleeps of the admitted holders, and record the timeouts around them."""
+        sleeps = {
+            each: holder
+            for each in timers
+            if each.is_sleep and (holder := use.holder_of(each.starter)) and _is_admitted(each.starter, uses)
+        }
+        if not sleeps:
+            return []
+        # A timeout that is set outside a slot also counts the sleeps of the holders that go before it.
+        creators = lineages(each.parent for each in self._slots.holders(use) if each.parent is not None)
+        if any(each.starter in creators for each in self._restarted):
+            return []
+        holders = set(sleeps.values()) - {use.holder_of(each.starter) for each in self._restarted}
         for task in self._branches.tasks.values():
             if not task.is_awaited and (holder := use.holder_of(task.branch)) is not task.branch:
                 holders.discard(holder)
-        timeouts = (each for each in timers if not each.is_sleep)
-        self._around_sleeps.update(each for each in timeouts if use.holder_of(each.starter) in holders)
-        return holders
+        for timeout in (each for each in timers if holders and not each.is_sleep and each not in self._restarted):
+            if timeout.starter in creators or use.holder_of(timeout.starter) in holders:
+                self._around_sleeps.add(timeout)
+        return [each for each, holder in sleeps.items() if holder in holders]
 
-    def _find_idle_timers(self, uses: list[Use], working: list[Branch | None], timers: list[Event]) -> None:
-        self.idle_timers, is_any_busy = set(), False
-        for use in uses:
-            busy = use.admitted.intersection(map(use.holder_of, working))
-            is_any_busy |= bool(busy)
-            for timer in timers:
-                if (holder := use.holder_of(timer.starter)) is not None and holder not in busy:
-                    self.idle_timers.add(timer)
-        if is_any_busy:
-            self.stuck_at = None
-            return
-        self.idle_timers.update(each for each in timers if not each.is_sleep)  # also a timeout around the whole batch
-        self.stuck_at = self.stuck_at or asyncio.get_running_loop().time() + STUCK_SECS
+
+def _timers_of_other_holders(use: Use, going_on: list[Branch | None], timers: list[Event]) -> list[Event]:
+    """Return the timers in the slots in which none of these branches may go on."""
+    holders = use.admitted.intersection(map(use.holder_of, going_on))
+    return [each for each in timers if (holder := use.holder_of(each.starter)) is not None and holder not in holders]
 
 
 def _is_admitted(branch: Branch | None, uses: list[Use]) -> bool:

@@ -1,41 +1,61 @@
-"""Pauses the timers of a task while its call is held back, so that it does not time out because of another task.
+"""Pauses timers while steps are held back, so that a task does not time out because of another one.
 
-A call is held back while the running steps *drain*: after one has failed or been cancelled, and while the worker
-stops. A timer that is also around a running step goes on, because it may have to interrupt that step. `admission`
-names further timers.
+The run is *held up* while no new step may begin until the running ones have ended, and while `admission` has no holder
+with a step. Its asyncio timeouts are then paused. Those of a task with a running or failed step go on, and so do those
+of its creators, because they may have to interrupt that step. Any other may have that purpose too, so the pause lasts
+at most `MAX_PAUSE_SECS`.
+
+The timers of a semaphore's holder are paused for as long as `admission` requires.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import asyncio
 
+from telha_queue.workflows.overlap.admission import Admission
 from telha_queue.workflows.overlap.branches import Branches
-from telha_queue.workflows.overlap.calls import Branch, Event, Request
-from telha_queue.workflows.overlap.replay import OverlappingReplay
+from telha_queue.workflows.overlap.calls import Event, lineages
 from telha_queue.workflows.overlap.running import Running
 from telha_queue.workflows.overlap.waiting import Waiting
+
+MAX_PAUSE_SECS = 300
 
 
 class Pauses:
     """The paused timers of one run."""
 
-    def __init__(self, replay: OverlappingReplay, waiting: Waiting, branches: Branches, running: Running) -> None:
-        self._replay, self._waiting, self._branches, self._running = replay, waiting, branches, running
+    def __init__(self, waiting: Waiting, branches: Branches, running: Running, admission: Admission) -> None:
+        self._waiting, self._branches, self._running, self._admission = waiting, branches, running, admission
         self._paused: set[Event] = set()
+        self._held_up_at: float | None = None
+        """The loop's time since which the run has been held up."""
+        self.ends_at: float | None = None
+        """The loop's time at which to call `update` again."""
 
-    def update(self, idle_timers: set[Event]) -> None:
-        """Pause these timers and those around the calls that wait for the running steps. Resume all others."""
-        running = self._running
-        if running.functions and self._waiting.events and running.is_draining:
-            held_back = _lineages([*self._waiting.new, *running.failed]) - _lineages(running.functions)
-            idle_timers = idle_timers | {each for each in self._waiting.timers() if each.starter in held_back}
-        elif idle_timers and self._replay.is_halted and not self._replay.is_in_step:
-            idle_timers = set()  # no step will store a timeout now, and a task may need its timer to end
-        if idle_timers or self._paused:
-            self._pause_only(idle_timers)
+    def update(self) -> None:
+        """Pause the timers that must not run now, and resume all others."""
+        running, timers = self._running, self._admission.waiting_timers
+        self.ends_at = None
+        if (running.functions and running.is_draining) or self._admission.stuck_at is not None:
+            timers = timers | self._timeouts_to_pause()
+        else:
+            self._held_up_at = None
+        if timers or self._paused:
+            self._pause_only(timers)
+
+    def _timeouts_to_pause(self) -> set[Event]:
+        now = asyncio.get_running_loop().time()
+        self._held_up_at = self._held_up_at or now
+        timeouts = [each for each in self._waiting.timers() if each.is_timeout]
+        if not timeouts or now >= self._held_up_at + MAX_PAUSE_SECS:
+            return set()
+        self.ends_at = self._held_up_at + MAX_PAUSE_SECS
+        with_steps = lineages(each.branch for each in (*self._running.functions, *self._running.failed))
+        return {each for each in timeouts if each.starter not in with_steps}
 
     def resume_all(self) -> None:
         """Let every timer run for the time that it had left."""
+        self.ends_at = None
         self._pause_only(set())
 
     def _pause_only(self, timers: set[Event]) -> None:
@@ -44,10 +64,3 @@ class Pauses:
         for timer in timers - self._paused:
             self._branches.pause_timer(timer)
         self._paused = set(timers)
-
-
-def _lineages(requests: Iterable[Request]) -> set[Branch]:
-    """Return the branches that have made some calls, with their creators."""
-    branches = {each.branch for each in requests}
-    parents = {each.parent for each in branches}
-    return branches.union(*(each.lineage() for each in parents if each is not None))
