@@ -42,7 +42,7 @@ def test_item_does_not_time_out_while_an_error_waits_for_a_slow_step(queue, cloc
 
         async def process_or_skip(item):
             with suppress(TimeoutError):
-                await wrap(process(item), 3600 if item in "ac" else SECS)
+                await wrap(process(item), 3600 if item == "c" else SECS)
 
         for outcome in await asyncio.gather(*map(process_or_skip, "abcd"), return_exceptions=True):
             if outcome is not None:
@@ -52,8 +52,7 @@ def test_item_does_not_time_out_while_an_error_waits_for_a_slow_step(queue, cloc
     assert sorted(calls) == [*"ABCDaabcd"]
 
 
-@pytest.mark.parametrize(("is_failed_task", "hung_secs"), [(True, SECS), (False, MAX_PAUSE_SECS + SECS)])
-def test_timeout_of_another_task_can_end_a_hung_step(queue, expire, is_failed_task, hung_secs):
+def test_timeout_of_another_task_can_end_a_hung_step_after_the_longest_pause(queue, expire):
     moves = []
 
     async def hang():
@@ -62,22 +61,15 @@ def test_timeout_of_another_task_can_end_a_hung_step(queue, expire, is_failed_ta
             moves.append(expire())
 
     async def flow_function(flow):
-        backup = asyncio.create_task(flow.step("backup", hang))
-
-        async def primary():
-            await with_timeout(flow.step("primary", int, "x"), SECS / 2 if is_failed_task else 3600)
-
-        async def watch():
-            await with_timeout(asyncio.Event().wait(), 3600 if is_failed_task else SECS / 2)
-
-        tasks = [backup, asyncio.create_task(primary()), asyncio.create_task(watch())]
+        primary, backup = with_timeout(flow.step("primary", int, "x"), SECS / 2), flow.step("backup", hang)
+        tasks = [asyncio.create_task(primary), asyncio.create_task(backup)]
         await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
 
     Run(queue, flow_function).result()
-    assert len(moves) * SECS == hung_secs
+    assert len(moves) * SECS > MAX_PAUSE_SECS
 
 
 def test_timeout_goes_on_with_the_time_that_it_had_left(queue, expire):

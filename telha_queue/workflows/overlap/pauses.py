@@ -1,9 +1,9 @@
 """Pauses timers while steps are held back, so that a task does not time out because of another one.
 
 The run is *held up* while no new step may begin until the running ones have ended, and while `admission` has no holder
-with a step. Its asyncio timeouts are then paused. Those of a task with a running or failed step go on, and so do those
-of its creators, because they may have to interrupt that step. Any other may have that purpose too, so the pause lasts
-at most `MAX_PAUSE_SECS`.
+with a step. Its asyncio timeouts are then paused. Those of a task with a running step go on, and so do those of its
+creators, because they may have to interrupt that step. Any other may have that purpose too, so the pause lasts at most
+`MAX_PAUSE_SECS`. The deadline of an anyio scope is never paused here, because anyio also compares it with the clock.
 
 The timers of a semaphore's holder are paused for as long as `admission` requires.
 """
@@ -50,7 +50,7 @@ class Pauses:
         if not timeouts or now >= self._held_up_at + MAX_PAUSE_SECS:
             return set()
         self.ends_at = self._held_up_at + MAX_PAUSE_SECS
-        with_steps = lineages(each.branch for each in (*self._running.functions, *self._running.failed))
+        with_steps = lineages(each.branch for each in self._running.functions)
         return {each for each in timeouts if each.starter not in with_steps}
 
     def resume_all(self) -> None:
