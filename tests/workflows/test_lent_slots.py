@@ -13,6 +13,7 @@ import pytest
 from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
 from telha_queue.workflows.overlap import admission, stored, unwinding
+from telha_queue.workflows.overlap.turns import Turns
 from tests.workflows.asyncio_programs import Flaky
 from tests.workflows.harness import SECS, Calls, Run, finish, pass_turns, with_anyio, with_timeout
 
@@ -507,7 +508,7 @@ def test_holders_that_wait_between_steps_stop_the_retry_within_the_limit(monkeyp
 
     workflow = app.workflow(crawl, max_attempts=3)
     with app.testing():
-        with pytest.raises(JobFailed, match="tasks under a semaphore with 2 slots"):
+        with pytest.raises(JobFailed, match="tasks hold a semaphore with 2 slots"):
             (handle := workflow.enqueue()).result(86_400)
         app.workflow(crawl, unordered_branches=True)
         handle.retry()
@@ -537,6 +538,10 @@ async def poll_and_report(lock, report):
         await asyncio.sleep(0.005)  # sleep: polls
 
 
+async def in_task_with_timeout(awaitable, secs):
+    await with_timeout(asyncio.create_task(awaitable), secs)
+
+
 async def without_timeout(awaitable, _secs):
     await awaitable
 
@@ -547,7 +552,7 @@ async def without_timeout(awaitable, _secs):
         *product([block_on, poll, poll_and_report], [with_timeout, with_anyio, asyncio.wait_for], [without_timeout]),
         *product([block_on, poll, poll_and_report], [racing_a_sleep], [without_timeout]),
         *product([block_on, poll, poll_and_report], [without_timeout], [with_timeout, asyncio.wait_for]),
-        *product([block_on, poll], [without_timeout], [without_timeout]),
+        (block_on, without_timeout, without_timeout),
     ],
 )
 def test_holder_does_not_give_up_on_the_lock_of_one_held_back(queue, clock, expire, monkeypatch, wait, inner, outer):
@@ -582,8 +587,33 @@ def test_holder_does_not_give_up_on_the_lock_of_one_held_back(queue, clock, expi
             ticker.cancel()
 
     record = finish(Run(queue, flow_function, max_attempts=2), clock, runs=2)
-    assert "tasks under a semaphore with 2 slots" in record.last_error
+    assert "tasks hold a semaphore with 2 slots" in record.last_error
     assert "skip" not in calls
+
+
+@pytest.mark.parametrize("wrap", [with_timeout, asyncio.wait_for, in_task_with_timeout])
+def test_timeout_around_a_slot_does_not_count_the_holders_that_go_first(queue, clock, expire, wrap):
+    """Item a is the first to acquire a slot, but has the fewest steps, and so resumes last."""
+    calls = failing("abc")
+
+    async def fetch(item):
+        if item == "b" and "d" in calls:
+            expire()
+        await pass_turns(100)
+        return calls(item)
+
+    async def flow_function(flow):
+        slots = asyncio.Semaphore(2)
+
+        async def work(item):
+            async with slots:
+                if item != "a":
+                    await flow.step("prepare", str, item)
+                await flow.step("fetch", fetch, item)
+
+        await all_then_raise(wrap(work(item), SECS if item == "a" else 3600) for item in "abcd")
+
+    assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
 
 
 def test_timeout_interrupts_a_step_outside_the_slots_for_which_the_holders_wait(queue, clock, expire, monkeypatch):
@@ -736,3 +766,37 @@ def test_sleep_of_a_holder_ends_while_another_is_busy(queue, clock):
         await each_acquires(asyncio.Semaphore(2), work, "abcd")
 
     assert (finish(Run(queue, flow_function), clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabbccd"])
+
+
+def test_loop_does_not_spin_after_the_main_task_has_cancelled_the_waiting_holders(queue, clock, expire, monkeypatch):
+    monkeypatch.setattr(admission, "STUCK_SECS", SECS / 2)
+    calls, wake_ups, wake = failing("abc"), [], Turns.wake
+    monkeypatch.setattr(Turns, "wake", lambda turns: wake_ups.append(wake(turns)))
+
+    async def count_wake_ups():
+        expire()
+        await pass_turns(100)
+        wake_ups.clear()
+        await pass_turns(100)
+        return len(wake_ups)
+
+    async def flow_function(flow):
+        is_retry = bool(calls)
+
+        async def work(item):
+            await flow.step("fetch", calls, item)
+            if item != "d":
+                await asyncio.Event().wait()
+
+        batch = asyncio.create_task(each_acquires(asyncio.Semaphore(2), work, "abcd"))
+        if not is_retry:
+            await batch
+        while calls.count("b") < 2:
+            await asyncio.sleep(0.01)  # sleep: polls
+        await asyncio.sleep(0.05)  # sleep: lets the holders begin to wait
+        batch.cancel()
+        await asyncio.wait([batch])
+        return await flow.step("count", count_wake_ups)
+
+    finish(run := Run(queue, flow_function), clock)
+    assert run.result() == 0

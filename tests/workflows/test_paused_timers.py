@@ -53,15 +53,20 @@ def test_item_does_not_time_out_while_an_error_waits_for_a_slow_step(queue, cloc
 
 
 def test_timeout_of_another_task_can_end_a_hung_step_after_the_longest_pause(queue, expire):
-    moves = []
+    calls, moves = Calls(a=[Flaky()]), []
+
+    async def fail():
+        calls("a")
 
     async def hang():
         while True:
             await pass_turns(100)
-            moves.append(expire())
+            if calls:
+                await pass_turns(100)
+                moves.append(expire())
 
     async def flow_function(flow):
-        primary, backup = with_timeout(flow.step("primary", int, "x"), SECS / 2), flow.step("backup", hang)
+        primary, backup = with_timeout(flow.step("primary", fail), SECS / 2), flow.step("backup", hang)
         tasks = [asyncio.create_task(primary), asyncio.create_task(backup)]
         await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
         for task in tasks:

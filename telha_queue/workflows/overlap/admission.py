@@ -2,8 +2,8 @@
 
 Only as many holders as there are slots are *admitted*, each until it releases its slot. The others are held back.
 An admitted holder may need something from one of those, such as its lock, and must not give up for that reason.
-A holder's timers therefore run only while it is admitted, and has a step, a thread or a plain sleep. If no holder has
-had a step or a thread for `STUCK_SECS`, not counting the sleep that has followed it, the run halts.
+A holder's timers therefore run only while it is *busy*: it is admitted, and has a step, a thread or a plain sleep.
+If no holder has been busy for `STUCK_SECS`, the run halts as soon as no step is running.
 
 A sleep is *plain* if every other task in its slot is waiting for it, and no timeout around it has been restarted. Any
 other sleep may be a deadline for another task, or a poll.
@@ -31,11 +31,11 @@ class Admission:
         self.waiting_timers: set[Event] = set()
         """The timers of the holders that have to wait. They must be paused."""
         self.stuck_at: float | None = None
-        """While slots are lent and no holder has a step or a thread, the loop's time at which to halt."""
+        """While slots are lent and no holder is busy, the loop's time at which to halt."""
         self._around_sleeps: set[Event] = set()
         """The timeouts that have run during a plain sleep."""
         self._restarted: set[Event] = set()
-        """The timeouts that have then come due; see `_restart_due_timeouts`."""
+        """The timeouts that have come due after a plain sleep, and were restarted."""
 
     def admit(self, requests: list[Request]) -> list[Request]:
         """Return the new calls that may begin. Also restarts timeouts, and sets `waiting_timers` and `stuck_at`."""
@@ -49,24 +49,23 @@ class Admission:
         requests = [each for each in requests if _is_admitted(each.branch, uses)]
         self._restart_due_timeouts(timers)
         working = [each.branch for each in requests] + self._in_steps_or_threads()
-        sleeps = [each for use in uses for each in self._plain_sleeps(use, uses, timers)]
-        going_on = working + [each.starter for each in sleeps]
-        self.waiting_timers = {each for use in uses for each in _timers_of_other_holders(use, going_on, timers)}
+        for use in uses:
+            working += self._plain_sleepers(use, uses, timers)
+        self.waiting_timers = {each for use in uses for each in self._waiting_timers_of(use, working, timers)}
         if any(use.holder_of(each) in use.admitted for use in uses for each in working):
             self.stuck_at = None
         elif self.stuck_at is None:
-            sleep_secs = max((each.delay for each in sleeps), default=0)
-            self.stuck_at = asyncio.get_running_loop().time() + sleep_secs + STUCK_SECS
+            self.stuck_at = asyncio.get_running_loop().time() + STUCK_SECS
         return requests
 
     def mismatch(self) -> StepMismatch:
         """Return the error for a run that is stuck."""
         use = self._slots.uses_with_lent_slots()[0]
         return StepMismatch(
-            f"the retry has made no progress for {STUCK_SECS} seconds. It resumes {use.taken} tasks under a "
-            f"semaphore with {use.size} slots, and the {use.size} that go first are waiting outside a step. Move "
-            "that wait into a step's function, or declare the workflow with unordered_branches=True if the order of "
-            "the steps does not matter. Then retry the job"
+            f"the retry has made no progress for {STUCK_SECS} seconds. {use.taken} tasks hold a semaphore with "
+            f"{use.size} slots, and the {use.size} that have resumed are waiting outside a step. Move that wait into a "
+            "step's function, or declare the workflow with unordered_branches=True if the order of the steps does not "
+            "matter. Then retry the job"
         )
 
     def _admit_holders(self, use: Use, outer: list[Use]) -> None:
@@ -98,33 +97,36 @@ class Admission:
         in_threads = (each.starter for each in waiting.events.values() if not each.is_timer)
         return [*(each.branch for each in waiting if each not in waiting.new), *in_threads]
 
-    def _plain_sleeps(self, use: Use, uses: list[Use], timers: list[Event]) -> list[Event]:
-        """Return the plain sleeps of the admitted holders, and record the timeouts around them."""
-        sleeps = {
-            each: holder
-            for each in timers
-            if each.is_sleep and (holder := use.holder_of(each.starter)) and _is_admitted(each.starter, uses)
-        }
-        if not sleeps:
-            return []
+    def _plain_sleepers(self, use: Use, uses: list[Use], timers: list[Event]) -> set[Branch]:
+        """Return the admitted holders that are in a plain sleep, and record the timeouts around those sleeps."""
+        sleeping = (each.starter for each in timers if each.is_sleep and _is_admitted(each.starter, uses))
+        if not (holders := use.admitted.intersection(map(use.holder_of, sleeping))):
+            return holders
         # A timeout that is set outside a slot also counts the sleeps of the holders that go before it.
-        creators = lineages(each.parent for each in self._slots.holders(use) if each.parent is not None)
+        creators = lineages(each.parent for each in self._slots.holders(use))
         if any(each.starter in creators for each in self._restarted):
-            return []
-        holders = set(sleeps.values()) - {use.holder_of(each.starter) for each in self._restarted}
+            return set()
+        holders.difference_update(use.holder_of(each.starter) for each in self._restarted)
         for task in self._branches.tasks.values():
             if not task.is_awaited and (holder := use.holder_of(task.branch)) is not task.branch:
                 holders.discard(holder)
         for timeout in (each for each in timers if holders and not each.is_sleep and each not in self._restarted):
             if timeout.starter in creators or use.holder_of(timeout.starter) in holders:
                 self._around_sleeps.add(timeout)
-        return [each for each, holder in sleeps.items() if holder in holders]
+        return holders
 
-
-def _timers_of_other_holders(use: Use, going_on: list[Branch | None], timers: list[Event]) -> list[Event]:
-    """Return the timers in the slots in which none of these branches may go on."""
-    holders = use.admitted.intersection(map(use.holder_of, going_on))
-    return [each for each in timers if (holder := use.holder_of(each.starter)) is not None and holder not in holders]
+    def _waiting_timers_of(self, use: Use, working: list[Branch | None], timers: list[Event]) -> list[Event]:
+        """Return the timers of the holders that are not busy, and of the creators that have only such holders."""
+        if not timers:
+            return []
+        busy = use.admitted.intersection(map(use.holder_of, working))
+        waiting = set(self._slots.holders(use)) - busy
+        creators = lineages(waiting) - lineages(working)
+        return [
+            each
+            for each in timers
+            if use.holder_of(each.starter) in waiting or (each.starter in creators and not each.is_sleep)
+        ]
 
 
 def _is_admitted(branch: Branch | None, uses: list[Use]) -> bool:

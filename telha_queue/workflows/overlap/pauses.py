@@ -1,9 +1,9 @@
 """Pauses timers while steps are held back, so that a task does not time out because of another one.
 
-The run is *held up* while no new step may begin until the running ones have ended, and while `admission` has no holder
-with a step. Its asyncio timeouts are then paused. Those of a task with a running step go on, and so do those of its
-creators, because they may have to interrupt that step. Any other may have that purpose too, so the pause lasts at most
-`MAX_PAUSE_SECS`. The deadline of an anyio scope is never paused here, because anyio also compares it with the clock.
+The run is *held up* while no new step may begin until the running ones have ended, or while `admission` has no busy
+holder. Its asyncio timeouts are then paused. Those of a task with a running step go on, and so do those of its
+creators, because they may have to interrupt that step. Any other timeout may also have to interrupt one, so the pause
+lasts at most `MAX_PAUSE_SECS`. It does not apply to an anyio scope, which also compares its deadline with the clock.
 
 The timers of a semaphore's holder are paused for as long as `admission` requires.
 """
