@@ -35,7 +35,7 @@ STAMPS := $(addprefix .venv/.,made cli installed lint peers bench docs wheels)
 	@echo "telha-queue: creating .venv; first-time setup takes a few minutes" >&2
 	@test -x $(PY) || $(PYTHON) -m venv .venv
 	@$(PIP) --version >/dev/null 2>&1 || $(PY) -m ensurepip >/dev/null # uv or an interrupted run may leave no pip
-	@$(PIP) install "setuptools>=77.0.3" "Cython>=3.2,<4"
+	@$(PIP) install "pip>=26" "setuptools>=77.0.3" "Cython>=3.2,<4" # the pip of Python 3.11 is much slower
 	@$(PACKAGES) >$@
 
 .venv/.cli: pyproject.toml .venv/.made
