@@ -616,6 +616,23 @@ def test_timeout_around_a_slot_does_not_count_the_holders_that_go_first(queue, c
     assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
 
 
+def test_main_task_may_report_progress_while_the_holders_sleep(queue, clock, monkeypatch):
+    monkeypatch.setattr(admission, "STUCK_SECS", 1)
+    calls = failing("abcd")
+
+    async def flow_function(flow):
+        async def work(item):
+            await flow.step("fetch", calls, item)
+            await asyncio.sleep(0.02)  # sleep: a rate limit, which is longer than the timeout below
+
+        batch = asyncio.create_task(each_acquires(asyncio.Semaphore(2), work, "abcde"))
+        while not batch.done():
+            await asyncio.wait([batch], timeout=0.005)
+        await batch
+
+    assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
+
+
 def test_timeout_interrupts_a_step_outside_the_slots_for_which_the_holders_wait(queue, clock, expire, monkeypatch):
     """The step runs for longer than `STUCK_SECS`."""
     monkeypatch.setattr(admission, "STUCK_SECS", SECS / 2)
@@ -642,6 +659,37 @@ def test_timeout_interrupts_a_step_outside_the_slots_for_which_the_holders_wait(
         await all_then_raise(map(work, "abcdefg"))
 
     assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
+
+
+def test_timeout_around_the_batch_ends_its_wait_for_a_hung_step(queue, clock, expire):
+    calls = failing("abc")
+
+    async def hang():
+        while calls.count("b") < 2:
+            await pass_turns(100)
+        while True:
+            await pass_turns(100)
+            expire()
+
+    async def flow_function(flow):
+        is_retry = bool(calls)
+
+        async def work(item):
+            await flow.step("fetch", calls, item)
+            if item != "d":
+                await asyncio.Event().wait()
+
+        batch = asyncio.create_task(with_timeout(each_acquires(asyncio.Semaphore(2), work, "abcd"), SECS))
+        shared = asyncio.create_task(flow.step("shared", hang) if is_retry else asyncio.Event().wait())
+        try:
+            await batch
+        except TimeoutError:
+            return "late"
+        finally:
+            shared.cancel()
+
+    finish(run := Run(queue, flow_function, max_attempts=2), clock)
+    assert run.result() == "late"
 
 
 def test_run_that_halts_does_not_store_the_timeout_of_a_holder_that_is_held_back(queue, clock, expire):

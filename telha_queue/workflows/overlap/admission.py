@@ -3,7 +3,8 @@
 Only as many holders as there are slots are *admitted*, each until it releases its slot. The others are held back.
 An admitted holder may need something from one of those, such as its lock, and must not give up for that reason.
 A holder's timers therefore run only while it is *busy*: it is admitted, and has a step, a thread or a plain sleep.
-If no holder has been busy for `STUCK_SECS`, the run halts as soon as no step is running.
+While another holder is busy, the same applies to a timeout that its creator has set for it. If no holder has been busy
+for `STUCK_SECS`, the run halts as soon as no step is running.
 
 A sleep is *plain* if every other task in its slot is waiting for it, and no timeout around it has been restarted. Any
 other sleep may be a deadline for another task, or a poll.
@@ -29,7 +30,7 @@ class Admission:
     def __init__(self, waiting: Waiting, branches: Branches) -> None:
         self._waiting, self._branches, self._slots = waiting, branches, branches.slots
         self.waiting_timers: set[Event] = set()
-        """The timers of the holders that have to wait. They must be paused."""
+        """The timers of the holders that have to wait, and the timeouts around them. They must be paused."""
         self.stuck_at: float | None = None
         """While slots are lent and no holder is busy, the loop's time at which to halt."""
         self._around_sleeps: set[Event] = set()
@@ -102,8 +103,9 @@ class Admission:
         sleeping = (each.starter for each in timers if each.is_sleep and _is_admitted(each.starter, uses))
         if not (holders := use.admitted.intersection(map(use.holder_of, sleeping))):
             return holders
-        # A timeout that is set outside a slot also counts the sleeps of the holders that go before it.
-        creators = lineages(each.parent for each in self._slots.holders(use))
+        # An item's timeout may be set outside its slot. One that is also around a held-back holder is the batch's.
+        held_back = (each for each in self._slots.holders(use) if each not in use.admitted)
+        creators = lineages(each.parent for each in use.admitted) - lineages(held_back)
         if any(each.starter in creators for each in self._restarted):
             return set()
         holders.difference_update(use.holder_of(each.starter) for each in self._restarted)
@@ -116,12 +118,12 @@ class Admission:
         return holders
 
     def _waiting_timers_of(self, use: Use, working: list[Branch | None], timers: list[Event]) -> list[Event]:
-        """Return the timers of the holders that are not busy, and of the creators that have only such holders."""
+        """Return the timers of the holders that are not busy, and the timeouts that are only around such holders."""
         if not timers:
             return []
         busy = use.admitted.intersection(map(use.holder_of, working))
         waiting = set(self._slots.holders(use)) - busy
-        creators = lineages(waiting) - lineages(working)
+        creators = lineages(waiting) - lineages(working) if busy else set()  # otherwise `pauses` decides
         return [
             each
             for each in timers

@@ -5,7 +5,7 @@ holder. Its asyncio timeouts are then paused. Those of a task with a running ste
 creators, because they may have to interrupt that step. Any other timeout may also have to interrupt one, so the pause
 lasts at most `MAX_PAUSE_SECS`. It does not apply to an anyio scope, which also compares its deadline with the clock.
 
-The timers of a semaphore's holder are paused for as long as `admission` requires.
+Any timer in or around the slot of a semaphore is also paused for as long as `admission` requires.
 """
 
 from __future__ import annotations
