@@ -3,6 +3,8 @@
 import asyncio
 import inspect
 import json
+from contextlib import suppress
+from functools import partial
 
 import anyio
 
@@ -59,6 +61,33 @@ async def with_timeout(awaitable, secs):
 async def with_anyio(awaitable, secs):
     with anyio.fail_after(secs):
         return await awaitable
+
+
+async def racing_a_sleep(awaitable, secs):
+    task, deadline = asyncio.create_task(awaitable), asyncio.create_task(asyncio.sleep(secs))  # sleep: a deadline
+    await asyncio.wait([task, deadline], return_when=asyncio.FIRST_COMPLETED)
+    deadline.cancel()
+    return _result_or_timeout(task)
+
+
+async def checked_after_a_sleep(awaitable, secs):
+    task = asyncio.create_task(awaitable)
+    task.add_done_callback(wake := partial(lambda sleeper, _: sleeper.cancel(), asyncio.current_task()))
+    with suppress(asyncio.CancelledError):
+        await asyncio.sleep(secs)  # sleep: a deadline
+    task.remove_done_callback(wake)
+    return _result_or_timeout(task)
+
+
+def _result_or_timeout(task):
+    if task.cancel():
+        raise TimeoutError
+    return task.result()
+
+
+def watched_by_a_sibling(awaitable, secs):
+    """The caller creates the task, and the one that runs the returned coroutine sets the timeout."""
+    return asyncio.wait_for(asyncio.create_task(awaitable), secs)
 
 
 async def in_first_run_after(*tasks):

@@ -15,7 +15,18 @@ from telha_queue.errors import JobFailed
 from telha_queue.workflows.overlap import admission, stored, unwinding
 from telha_queue.workflows.overlap.turns import Turns
 from tests.workflows.asyncio_programs import Flaky
-from tests.workflows.harness import SECS, Calls, Run, finish, pass_turns, with_anyio, with_timeout
+from tests.workflows.harness import (
+    SECS,
+    Calls,
+    Run,
+    checked_after_a_sleep,
+    finish,
+    pass_turns,
+    racing_a_sleep,
+    watched_by_a_sibling,
+    with_anyio,
+    with_timeout,
+)
 
 pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("short_stall")]
 
@@ -90,21 +101,6 @@ def test_retried_items_keep_within_the_limit(queue, clock, limit, failures):
     finish(run := Run(queue, flow_function), clock)
     assert (run.result(), max(sizes), len(runs)) == (True, 2, failures + 2)
     assert sorted(calls) == sorted("abcdefgh" + "abcefg" * failures)
-
-
-async def racing_a_sleep(awaitable, secs):
-    task, deadline = asyncio.create_task(awaitable), asyncio.create_task(asyncio.sleep(secs))  # sleep: a deadline
-    await asyncio.wait([task, deadline], return_when=asyncio.FIRST_COMPLETED)
-    deadline.cancel()
-    return task.result()
-
-
-async def checked_after_a_sleep(awaitable, secs):
-    task = asyncio.create_task(awaitable)
-    task.add_done_callback(partial(lambda sleeper, _: sleeper.cancel(), asyncio.current_task()))
-    with suppress(asyncio.CancelledError):
-        await asyncio.sleep(secs)  # sleep: a deadline
-    return task.result()
 
 
 @pytest.mark.parametrize("wrap", [with_timeout, with_anyio, asyncio.wait_for, racing_a_sleep, checked_after_a_sleep])
@@ -246,7 +242,7 @@ def test_timeout_does_not_end_a_failed_call_that_may_not_run_again(queue, clock,
         is_retry = bool(calls)
 
         async def work(item):
-            with suppress(TimeoutError, asyncio.InvalidStateError):
+            with suppress(TimeoutError):
                 await wrap(flow.step("fetch", calls, item), 0.001 if is_retry else 3600)
 
         await each_acquires(asyncio.Lock(), work, "ab")
@@ -386,8 +382,9 @@ def test_timeout_does_not_count_the_queue_of_lent_slots_for_a_shared_task(queue,
         requests = asyncio.Queue()
 
         async def write():
-            while True:
+            for number in count():
                 has_written = await requests.get()
+                await flow.step("write", str, number)
                 await asyncio.sleep(0.02)  # sleep: paces the writes, while no holder is busy
                 expire()
                 has_written.set()
@@ -472,8 +469,9 @@ def test_holder_keeps_its_place_while_it_sleeps_between_steps(queue, clock, limi
     async def flow_function(flow):
         async def work(item):
             await flow.step("open", sessions.open, item)
-            for _ in range(6):
+            for number in range(3):
                 await asyncio.sleep(0.002)  # sleep: a rate limit
+                await flow.step("page", str, [item, number])
             await flow.step("close", sessions.remove, item)
 
         await limit(asyncio.Semaphore(2), lambda item: wrap(work(item), 3600), "abcdefg")
@@ -492,7 +490,12 @@ async def wait_until_a_timeout():
         await with_timeout(asyncio.Event().wait(), 0.002)
 
 
-@pytest.mark.parametrize("wait", [sleep_beside_a_helper, wait_until_a_timeout])
+async def sleep_twice():
+    for _ in range(2):
+        await asyncio.sleep(0.002)  # sleep: could be a poll
+
+
+@pytest.mark.parametrize("wait", [sleep_beside_a_helper, wait_until_a_timeout, sleep_twice])
 def test_holders_that_wait_between_steps_stop_the_retry_within_the_limit(monkeypatch, wait):
     monkeypatch.setattr(admission, "STUCK_SECS", 0.02)
     monkeypatch.setattr(unwinding, "UNWIND_SECS", 3600)  # the halted run must end by resuming the paused timers
@@ -532,6 +535,14 @@ async def poll(lock, _report):
         await asyncio.sleep(0.005)  # sleep: polls
 
 
+async def poll_a_few_times(lock, _report):
+    for _ in range(3):
+        await asyncio.sleep(0.001)  # sleep: polls
+        if not lock.locked():
+            return
+    raise TimeoutError
+
+
 async def poll_and_report(lock, report):
     while lock.locked():
         await report()
@@ -552,7 +563,7 @@ async def without_timeout(awaitable, _secs):
         *product([block_on, poll, poll_and_report], [with_timeout, with_anyio, asyncio.wait_for], [without_timeout]),
         *product([block_on, poll, poll_and_report], [racing_a_sleep], [without_timeout]),
         *product([block_on, poll, poll_and_report], [without_timeout], [with_timeout, asyncio.wait_for]),
-        (block_on, without_timeout, without_timeout),
+        *product([block_on, poll, poll_a_few_times, poll_and_report], [without_timeout], [without_timeout]),
     ],
 )
 def test_holder_does_not_give_up_on_the_lock_of_one_held_back(queue, clock, expire, monkeypatch, wait, inner, outer):
@@ -577,7 +588,7 @@ def test_holder_does_not_give_up_on_the_lock_of_one_held_back(queue, clock, expi
         async def work_or_skip(item):
             try:
                 await outer(work(item), 10 * SECS)
-            except (TimeoutError, asyncio.InvalidStateError):
+            except TimeoutError:
                 await flow.step("skip", calls, "skip")
 
         ticker = asyncio.create_task(let_time_pass(expire), context=Context()) if calls else asyncio.Future()
@@ -591,7 +602,7 @@ def test_holder_does_not_give_up_on_the_lock_of_one_held_back(queue, clock, expi
     assert "skip" not in calls
 
 
-@pytest.mark.parametrize("wrap", [with_timeout, asyncio.wait_for, in_task_with_timeout])
+@pytest.mark.parametrize("wrap", [with_timeout, asyncio.wait_for, in_task_with_timeout, watched_by_a_sibling])
 def test_timeout_around_a_slot_does_not_count_the_holders_that_go_first(queue, clock, expire, wrap):
     """Item a is the first to acquire a slot, but has the fewest steps, and so resumes last."""
     calls = failing("abc")
@@ -677,10 +688,10 @@ def test_timeout_around_the_batch_ends_its_wait_for_a_hung_step(queue, clock, ex
         async def work(item):
             await flow.step("fetch", calls, item)
             if item != "d":
-                await asyncio.Event().wait()
+                await asyncio.shield(shared)
 
-        batch = asyncio.create_task(with_timeout(each_acquires(asyncio.Semaphore(2), work, "abcd"), SECS))
         shared = asyncio.create_task(flow.step("shared", hang) if is_retry else asyncio.Event().wait())
+        batch = asyncio.create_task(with_timeout(each_acquires(asyncio.Semaphore(2), work, "abcd"), SECS))
         try:
             await batch
         except TimeoutError:
@@ -720,8 +731,7 @@ def test_run_that_halts_does_not_store_the_timeout_of_a_holder_that_is_held_back
     assert (finish(run, clock).state, sorted(calls)) == (JobState.COMPLETED, [*"aabbccd"])
 
 
-@pytest.mark.parametrize(("sleeps_within", "times"), [(False, 1), (True, 2)])
-def test_timeout_interrupts_the_hung_step_of_a_holder_that_sleeps(queue, clock, expire, sleeps_within, times):
+def test_timeout_interrupts_the_hung_step_of_a_holder_that_sleeps(queue, clock, expire):
     calls, hangs = failing("abc"), []
 
     async def hang():
@@ -733,12 +743,10 @@ def test_timeout_interrupts_the_hung_step_of_a_holder_that_sleeps(queue, clock, 
         async def work(item):
             await flow.step("fetch", calls, item)
             if item == "a":
-                await asyncio.sleep(0.001)  # sleep: a rate limit
                 with suppress(TimeoutError):
                     async with asyncio.timeout(SECS):
-                        await asyncio.sleep(0.001 * sleeps_within)  # sleep: a rate limit
+                        await asyncio.sleep(0.001)  # sleep: a rate limit
                         await flow.step("hang", hang)
-                await asyncio.sleep(0.001)  # sleep: a rate limit
                 has_ended.set()
             elif item != "d":
                 await has_ended.wait()
@@ -746,7 +754,7 @@ def test_timeout_interrupts_the_hung_step_of_a_holder_that_sleeps(queue, clock, 
         has_ended = asyncio.Event()
         await each_acquires(asyncio.Semaphore(2), work, "abcd")
 
-    assert (finish(Run(queue, flow_function, max_attempts=2), clock).state, len(hangs)) == (JobState.COMPLETED, times)
+    assert (finish(Run(queue, flow_function, max_attempts=2), clock).state, len(hangs)) == (JobState.COMPLETED, 1)
 
 
 def test_other_task_of_a_spawner_takes_no_place(queue, clock):
@@ -805,8 +813,7 @@ def test_sleep_of_a_holder_ends_while_another_is_busy(queue, clock):
         async def work(item):
             await flow.step("fetch", calls, item)
             if item == "a":
-                for _ in range(10):
-                    await asyncio.sleep(0.001)  # sleep: a rate limit
+                await asyncio.sleep(0.01)  # sleep: a rate limit
                 is_ready.set()
             while item == "b" and not is_ready.is_set():
                 await flow.step("status", str, next(numbers))
@@ -829,19 +836,18 @@ def test_loop_does_not_spin_after_the_main_task_has_cancelled_the_waiting_holder
         return len(wake_ups)
 
     async def flow_function(flow):
-        is_retry = bool(calls)
+        is_retry, are_waiting = bool(calls), asyncio.Barrier(3)
 
         async def work(item):
             await flow.step("fetch", calls, item)
             if item != "d":
+                await are_waiting.wait()
                 await asyncio.Event().wait()
 
         batch = asyncio.create_task(each_acquires(asyncio.Semaphore(2), work, "abcd"))
         if not is_retry:
             await batch
-        while calls.count("b") < 2:
-            await asyncio.sleep(0.01)  # sleep: polls
-        await asyncio.sleep(0.05)  # sleep: lets the holders begin to wait
+        await are_waiting.wait()
         batch.cancel()
         await asyncio.wait([batch])
         return await flow.step("count", count_wake_ups)

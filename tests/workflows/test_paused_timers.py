@@ -1,18 +1,34 @@
-"""A timeout does not count the time for which the running steps of other tasks hold up the run."""
+"""A timer does not count the time for which the running steps of other tasks hold up the run."""
 
 import asyncio
 import threading
 from contextlib import suppress
 
+import anyio
 import pytest
 
 from telha_queue import JobState
 from telha_queue.worker import Worker
 from telha_queue.workflows.overlap.pauses import MAX_PAUSE_SECS
 from tests.workflows.asyncio_programs import Flaky
-from tests.workflows.harness import ACME, SECS, Calls, Run, finish, pass_turns, with_timeout, workflow_task
+from tests.workflows.harness import (
+    ACME,
+    SECS,
+    Calls,
+    Run,
+    checked_after_a_sleep,
+    finish,
+    pass_turns,
+    racing_a_sleep,
+    watched_by_a_sibling,
+    with_anyio,
+    with_timeout,
+    workflow_task,
+)
 
 pytestmark = pytest.mark.quick
+
+WRAPPERS = with_timeout, asyncio.wait_for, with_anyio, racing_a_sleep, checked_after_a_sleep, watched_by_a_sibling
 
 
 @pytest.mark.parametrize("wrap", [with_timeout, asyncio.wait_for])
@@ -52,29 +68,164 @@ def test_item_does_not_time_out_while_an_error_waits_for_a_slow_step(queue, cloc
     assert sorted(calls) == [*"ABCDaabcd"]
 
 
-def test_timeout_of_another_task_can_end_a_hung_step_after_the_longest_pause(queue, expire):
-    calls, moves = Calls(a=[Flaky()]), []
+class Items:
+    """The items of one run. `slow` takes its time once `healthy` has received its first step."""
 
-    async def fail():
-        calls("a")
+    def __init__(self, flow, expire):
+        self.flow, self.expire = flow, expire
+        self.has_fetched = asyncio.Event()
 
-    async def hang():
-        while True:
+    async def fetch(self):
+        await self.flow.step("fetch", pass_turns, 50)
+        self.has_fetched.set()
+
+    async def healthy(self):
+        await self.fetch()
+        await self.flow.step("save", int)
+        return "saved"
+
+    async def fail(self):
+        await self.flow.step("fail", raise_flaky)
+
+    async def slow(self, secs=SECS):
+        await self.flow.step("slow", self.take_time, secs)
+
+    async def take_time(self, secs):
+        await self.has_fetched.wait()
+        for _ in range(secs // SECS):
             await pass_turns(100)
-            if calls:
-                await pass_turns(100)
-                moves.append(expire())
+            self.expire()
+        await pass_turns(100)
+
+
+async def raise_flaky():
+    raise Flaky
+
+
+async def outcomes_of(*awaitables):
+    outcomes = await asyncio.gather(*awaitables, return_exceptions=True)
+    return [type(each).__name__ if isinstance(each, Exception) else each for each in outcomes]
+
+
+@pytest.mark.parametrize("wrap", WRAPPERS)
+def test_no_kind_of_deadline_counts_the_wait_after_a_failure(queue, expire, wrap):
+    async def flow_function(flow):
+        items = Items(flow, expire)
+        return await outcomes_of(wrap(items.healthy(), SECS), items.fail(), items.slow())
+
+    assert Run(queue, flow_function).result() == ["saved", "Flaky", None]
+
+
+@pytest.mark.parametrize("wrap", WRAPPERS)
+def test_every_kind_of_deadline_interrupts_its_own_step_on_time_after_a_failure(queue, expire, wrap):
+    async def flow_function(flow):
+        items = Items(flow, expire)
+        return await outcomes_of(items.healthy(), items.fail(), wrap(items.slow(10 * SECS), SECS))
+
+    assert Run(queue, flow_function).result() == ["saved", "Flaky", "TimeoutError"]
+
+
+@pytest.mark.parametrize("wrap", WRAPPERS)
+def test_deadline_does_not_count_the_wait_of_another_method_for_a_slow_step(queue, expire, wrap):
+    async def flow_function(flow):
+        async def pause():
+            await items.fetch()
+            await flow.sleep("pause", 0)
+            return "resumed"
+
+        items = Items(flow, expire)
+        return await outcomes_of(wrap(pause(), SECS), items.slow())
+
+    assert Run(queue, flow_function).result() == ["resumed", None]
+
+
+def test_poll_does_not_use_up_its_count_after_a_failure(queue, expire):
+    async def flow_function(flow):
+        async def poll(task):
+            await items.has_fetched.wait()
+            for _ in range(2):
+                await asyncio.sleep(0.001)  # sleep: polls
+            return task.done()
+
+        items = Items(flow, expire)
+        slow = asyncio.create_task(items.slow(5 * SECS))
+        return await outcomes_of(items.healthy(), items.fail(), slow, poll(slow))
+
+    assert Run(queue, flow_function).result() == ["saved", "Flaky", None, True]
+
+
+def test_timeout_does_not_count_the_wait_for_a_cancelled_step(queue, expire):
+    async def flow_function(flow):
+        async def clean_up_slowly():
+            try:
+                await asyncio.Event().wait()
+            finally:
+                await items.take_time(SECS)
+
+        async def cancel():
+            task = asyncio.create_task(flow.step("slow", clean_up_slowly))
+            await flow.step("first", pass_turns, 10)
+            task.cancel()
+
+        items = Items(flow, expire)
+        return await outcomes_of(with_timeout(items.healthy(), SECS), cancel())
+
+    assert Run(queue, flow_function).result() == ["saved", None]
+
+
+def test_pause_that_takes_too_long_ends_the_attempt_and_stores_no_timeout(queue, clock, expire):
+    async def flow_function(flow):
+        items = Items(flow, expire)
+        return await outcomes_of(with_timeout(items.healthy(), SECS), items.fail(), items.slow(2 * MAX_PAUSE_SECS))
+
+    run = Run(queue, flow_function)
+    assert "step 'slow' has held up the timers of other tasks" in run.run().last_error
+    assert [(step.name, step.events) for step in run.steps if step.ended_at] == [("fetch", ()), ("slow", ())]
+    finish(run, clock)
+    assert run.result() == ["saved", "Flaky", None]
+
+
+def test_paused_timeout_can_end_a_hung_step_once_the_pause_has_taken_too_long(queue, expire):
+    async def flow_function(flow):
+        items = Items(flow, expire)
+        items.has_fetched.set()
+        backup = asyncio.create_task(items.slow(10**9))
+        primary = asyncio.create_task(with_timeout(items.fail(), 5 * SECS))
+        await asyncio.wait([primary])
+        backup.cancel()
+        await outcomes_of(primary, backup)
+
+    assert "step 'slow' has held up" in Run(queue, flow_function).run().last_error
+
+
+@pytest.mark.parametrize(("slow_secs", "other_secs"), [(3600, SECS), (None, 3600)])
+def test_pause_goes_on_if_the_step_has_a_timeout_or_no_timer_is_overdue(queue, expire, slow_secs, other_secs):
+    async def flow_function(flow):
+        items = Items(flow, expire)
+        slow = with_timeout(items.slow(2 * MAX_PAUSE_SECS), slow_secs)
+        return await outcomes_of(with_timeout(items.healthy(), other_secs), items.fail(), slow)
+
+    assert Run(queue, flow_function).result() == ["saved", "Flaky", None]
+
+
+def test_anyio_deadline_that_is_extended_into_the_past_ends_the_attempt(queue, clock, expire):
+    """anyio would cancel the scope at once, and no replay would repeat that."""
 
     async def flow_function(flow):
-        primary, backup = with_timeout(flow.step("primary", fail), SECS / 2), flow.step("backup", hang)
-        tasks = [asyncio.create_task(primary), asyncio.create_task(backup)]
-        await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-        for task in tasks:
-            task.cancel()
-        await asyncio.gather(*tasks, return_exceptions=True)
+        async def extend():
+            with anyio.fail_after(SECS / 2) as scope:
+                await items.healthy()
+                scope.deadline += 1
+                await flow.step("index", int)
+            return "indexed"
 
-    Run(queue, flow_function).result()
-    assert len(moves) * SECS > MAX_PAUSE_SECS
+        items = Items(flow, expire)
+        return await outcomes_of(extend(), items.fail(), items.slow())
+
+    run = Run(queue, flow_function)
+    assert "the deadline of an anyio scope was extended" in run.run().last_error
+    finish(run, clock)
+    assert run.result() == ["indexed", "Flaky", None]
 
 
 def test_timeout_goes_on_with_the_time_that_it_had_left(queue, expire):
@@ -85,10 +236,6 @@ def test_timeout_goes_on_with_the_time_that_it_had_left(queue, expire):
         calls(name)
         expire()
         await pass_turns(100)
-
-    async def fail():
-        await pass_turns(10)
-        raise Flaky
 
     async def slow():
         while not has_asked:
@@ -102,7 +249,7 @@ def test_timeout_goes_on_with_the_time_that_it_had_left(queue, expire):
                 await flow.step("page", take_time, name)
                 has_asked.append(name)
 
-        steps = flow.step("fail", fail), flow.step("slow", slow), with_timeout(pages(), 2.5 * SECS)
+        steps = flow.step("fail", raise_flaky), flow.step("slow", slow), with_timeout(pages(), 2.5 * SECS)
         outcomes = await asyncio.gather(*steps, return_exceptions=True)
         return type(outcomes[2]).__name__
 

@@ -1,20 +1,22 @@
-"""Pauses timers while steps are held back, so that a task does not time out because of another one.
+"""Pauses timers while calls are held back, so that no task gives up because of that delay.
 
-The run is *held up* while no new step may begin until the running ones have ended, or while `admission` has no busy
-holder. Its asyncio timeouts are then paused. Those of a task with a running step go on, and so do those of its
-creators, because they may have to interrupt that step. Any other timeout may also have to interrupt one, so the pause
-lasts at most `MAX_PAUSE_SECS`. It does not apply to an anyio scope, which also compares its deadline with the clock.
+Calls are held back while the running steps must end first, and while `admission` has a surplus. A timer then runs only
+if it is *around* a step that is in progress, because it may have to interrupt that step. It is around the calls of its
+*owner*, of the owner's descendants, and of the tasks that these have waited for. See `_owner` for sleeps.
 
-Any timer in or around the slot of a semaphore is also paused for as long as `admission` requires.
+A paused timer may be the only way to end a step that has none around it. After `MAX_PAUSE_SECS` of such a step, the run
+halts and all timers resume. They are no longer stored, so the retry is unaffected by what they cause.
 """
 
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Container
 
-from telha_queue.workflows.overlap.admission import Admission
+from telha_queue.tasks.retry_classification import Retry
 from telha_queue.workflows.overlap.branches import Branches
-from telha_queue.workflows.overlap.calls import Event, lineages
+from telha_queue.workflows.overlap.calls import Branch, Event, Request
+from telha_queue.workflows.overlap.replay import OverlappingReplay
 from telha_queue.workflows.overlap.running import Running
 from telha_queue.workflows.overlap.waiting import Waiting
 
@@ -24,43 +26,96 @@ MAX_PAUSE_SECS = 300
 class Pauses:
     """The paused timers of one run."""
 
-    def __init__(self, waiting: Waiting, branches: Branches, running: Running, admission: Admission) -> None:
-        self._waiting, self._branches, self._running, self._admission = waiting, branches, running, admission
+    def __init__(self, replay: OverlappingReplay, waiting: Waiting, branches: Branches, running: Running) -> None:
+        self._replay, self._waiting, self._branches, self._running = replay, waiting, branches, running
         self._paused: set[Event] = set()
-        self._held_up_at: float | None = None
-        """The loop's time since which the run has been held up."""
+        self._unguarded: dict[Request, float] = {}
+        """The running steps that have no timer around them, each with the loop's time since which others are paused."""
         self.ends_at: float | None = None
         """The loop's time at which to call `update` again."""
 
-    def update(self) -> None:
-        """Pause the timers that must not run now, and resume all others."""
-        running, timers = self._running, self._admission.waiting_timers
-        self.ends_at = None
-        if (running.functions and running.is_draining) or self._admission.stuck_at is not None:
-            timers = timers | self._timeouts_to_pause()
-        else:
-            self._held_up_at = None
-        if timers or self._paused:
-            self._pause_only(timers)
+    def update(self, requests: list[Request], *, has_surplus: bool) -> None:
+        """Pause the timers that must not run now, and resume all others. `requests` are the admitted new calls.
 
-    def _timeouts_to_pause(self) -> set[Event]:
-        now = asyncio.get_running_loop().time()
-        self._held_up_at = self._held_up_at or now
-        timeouts = [each for each in self._waiting.timers() if each.is_timeout]
-        if not timeouts or now >= self._held_up_at + MAX_PAUSE_SECS:
-            return set()
-        self.ends_at = self._held_up_at + MAX_PAUSE_SECS
-        with_steps = lineages(each.branch for each in self._running.functions)
-        return {each for each in timeouts if each.starter not in with_steps}
+        Raises Suspended if the pause has taken too long.
+        """
+        replay, running, around = self._replay, self._running, self._branches.around
+        if not (self._waiting.events and replay.stores_events):
+            self.resume_all()
+            return
+        has_steps = bool(running.functions) or replay.is_in_step
+        holds_all = (running.is_draining and has_steps) or (has_surplus and not replay.is_halted)
+        methods = [each for each in requests if each.call.digest is None and running.functions]
+        if not (holds_all or methods):
+            self.resume_all()
+            return
+        owners = self._owners()
+        around_steps = around(self._in_progress(requests))
+        paused = {timer for timer, owner in owners.items() if owner not in around_steps}
+        if not holds_all:  # a `flow.wait` in the background may be held back for a whole batch, which must go on
+            around_methods = around(methods)
+            paused = {timer for timer in paused if owners[timer] in around_methods}
+        if has_surplus:  # a holder may poll for one that is held back, with a step in each round
+            for timer in paused - self._paused:
+                self._branches.restart_timer(timer)
+        self._pause_only(paused)
+        self._limit_pause(guards={owner for timer, owner in owners.items() if timer not in paused})
+
+    def _owners(self) -> dict[Event, Branch]:
+        parents = {task.branch.parent for task in self._branches.tasks.values()}
+        return {timer: owner for timer in self._waiting.timers() if (owner := _owner(timer, parents)) is not None}
+
+    def _in_progress(self, requests: list[Request]) -> list[Request]:
+        """Return the calls that are running, are about to be stored, or are about to begin."""
+        running = self._running
+        calls = [*running.functions, *(each for each in self._waiting.ready if isinstance(each, Request))]
+        if not running.is_draining:
+            calls += (each for each in requests if each.call.digest is not None or not running.functions)
+        return calls
+
+    def _limit_pause(self, guards: set[Branch]) -> None:
+        now, around = asyncio.get_running_loop().time(), self._branches.around
+        steps = (each for each in self._running.functions if self._paused and guards.isdisjoint(around([each])))
+        self._unguarded = {each: self._unguarded.get(each, now) for each in steps}
+        self.ends_at = None
+        if not self._unguarded:
+            return
+        oldest = min(self._unguarded, key=self._unguarded.__getitem__)
+        self.ends_at = max(self._unguarded[oldest] + MAX_PAUSE_SECS, min(each.due_at for each in self._paused))
+        if now >= self.ends_at:
+            self._replay.stores_events = False
+            self.resume_all()
+            self._replay.halt(_too_long(oldest))
 
     def resume_all(self) -> None:
         """Let every timer run for the time that it had left."""
-        self.ends_at = None
-        self._pause_only(set())
+        if self._paused:
+            self._pause_only(set())
+            self._unguarded, self.ends_at = {}, None
 
     def _pause_only(self, timers: set[Event]) -> None:
         for timer in self._paused - timers:
             self._branches.resume_timer(timer)
         for timer in timers - self._paused:
             self._branches.pause_timer(timer)
-        self._paused = set(timers)
+        self._paused = timers
+
+
+def _owner(timer: Event, parents: Container[Branch | None]) -> Branch | None:
+    """Return the task whose wait a timer may limit, which is usually the one that has started it.
+
+    A repeated sleep may be a poll, and one beside a task's children may be their deadline. Any other sleep either
+    follows a step and limits nothing, or precedes all steps and may be the creator's deadline, as in a race.
+    """
+    task = timer.starter
+    assert task is not None
+    if timer.steps_at_last_sleep in (None, task.steps_received) or task in parents or task.parent is None:
+        return task
+    return None if task.steps_received else task.parent
+
+
+def _too_long(request: Request) -> Retry:
+    return Retry(
+        f"step {request.call.name!r} has held up the timers of other tasks for {MAX_PAUSE_SECS} seconds. To let a step "
+        "take that long, put an asyncio timeout around it"
+    )

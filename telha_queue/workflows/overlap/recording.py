@@ -23,6 +23,8 @@ class RecordingReplay(StretchReplay):
     """The call for which `begin` runs."""
     assigned: Step | None = None
     """The stored step of that call, in a stretch."""
+    stores_events = True
+    """False once a pause has taken too long; see `pauses`."""
     _is_reset_due = False
     """Whether the steps that the run has stored would have reset the attempts, but for a timeout that has now ended."""
 
@@ -60,7 +62,7 @@ class RecordingReplay(StretchReplay):
 
     def record_event(self, key: int) -> bool:
         """Store an event with the next step, unless stored steps come after it. Returns whether it will be stored."""
-        if is_new := not self._is_before_stored_steps:
+        if is_new := self.stores_events and not self._is_before_stored_steps:
             self.new_events.append(key)
         return is_new
 
