@@ -6,6 +6,7 @@ from contextlib import suppress
 from contextvars import Context
 from functools import partial
 from itertools import count, product
+from operator import getitem
 
 import anyio
 import pytest
@@ -479,6 +480,62 @@ def test_holder_keeps_its_place_while_it_sleeps_between_steps(queue, clock, limi
     assert (finish(Run(queue, flow_function), clock).state, sessions.peak) == (JobState.COMPLETED, 2)
 
 
+async def back_off(step):
+    for _ in range(3):
+        with suppress(LookupError):
+            await step(getitem, {})
+        await asyncio.sleep(0.002)  # sleep: a backoff
+
+
+async def pace(step):
+    await asyncio.gather(step(max, -1), asyncio.sleep(0.02))  # sleep: a rate limit
+
+
+async def fan_out(step):
+    async def staggered():
+        await asyncio.sleep(0.002)  # sleep: a jitter
+        await step(max, -1)
+
+    await asyncio.gather(staggered(), staggered())
+
+
+@pytest.mark.parametrize("idiom", [back_off, pace, fan_out])
+def test_holder_may_sleep_in_the_usual_ways(queue, clock, idiom):
+    sessions = Sessions(failing("abcd"))
+
+    async def flow_function(flow):
+        async def work(item):
+            numbers = count()
+            await flow.step("open", sessions.open, item)
+            await idiom(lambda function, argument: flow.step(f"call {item}", function, argument, next(numbers)))
+            await flow.step("close", sessions.remove, item)
+
+        await each_acquires(asyncio.Semaphore(2), work, "abcde")
+
+    assert (finish(Run(queue, flow_function), clock, runs=2).state, sessions.peak) == (JobState.COMPLETED, 2)
+
+
+def test_holders_that_poll_until_their_timeouts_end_the_job_instead_of_retrying_forever(queue, clock, expire):
+    calls = failing("abcd")
+
+    async def read_status(_item, _number):
+        expire()
+
+    async def flow_function(flow):
+        async def work(item):
+            await flow.step("fetch", calls, item)
+            with suppress(TimeoutError):
+                async with asyncio.timeout(20 * SECS):
+                    for number in count():
+                        await flow.step("status", read_status, item, number)
+                        await asyncio.sleep(0.001)  # sleep: polls
+
+        await each_acquires(asyncio.Semaphore(2), work, "abcde")
+
+    record = finish(Run(queue, flow_function), clock, runs=2)
+    assert (record.state, "may have been polling" in record.last_error) == (JobState.DEAD, True)
+
+
 async def sleep_beside_a_helper():
     helper = asyncio.create_task(asyncio.Queue().get())
     await asyncio.sleep(0.002)  # sleep: could be a deadline for the helper
@@ -563,7 +620,7 @@ async def without_timeout(awaitable, _secs):
         *product([block_on, poll, poll_and_report], [with_timeout, with_anyio, asyncio.wait_for], [without_timeout]),
         *product([block_on, poll, poll_and_report], [racing_a_sleep], [without_timeout]),
         *product([block_on, poll, poll_and_report], [without_timeout], [with_timeout, asyncio.wait_for]),
-        *product([block_on, poll, poll_a_few_times, poll_and_report], [without_timeout], [without_timeout]),
+        *product([block_on, poll, poll_a_few_times], [without_timeout], [without_timeout]),
     ],
 )
 def test_holder_does_not_give_up_on_the_lock_of_one_held_back(queue, clock, expire, monkeypatch, wait, inner, outer):

@@ -7,7 +7,7 @@ from contextlib import suppress
 import anyio
 import pytest
 
-from telha_queue import JobState
+from telha_queue import JobSpec, JobState
 from telha_queue.worker import Worker
 from telha_queue.workflows.overlap.pauses import MAX_PAUSE_SECS
 from tests.workflows.asyncio_programs import Flaky
@@ -126,32 +126,60 @@ def test_every_kind_of_deadline_interrupts_its_own_step_on_time_after_a_failure(
 
 
 @pytest.mark.parametrize("wrap", WRAPPERS)
-def test_deadline_does_not_count_the_wait_of_another_method_for_a_slow_step(queue, expire, wrap):
+def test_deadline_does_not_count_the_wait_of_start_for_a_slow_step(queue, expire, wrap):
     async def flow_function(flow):
-        async def pause():
-            await items.fetch()
-            await flow.sleep("pause", 0)
-            return "resumed"
+        async def start(name):
+            async with lock:
+                if name == "first":
+                    await items.fetch()
+                await flow.start(name, JobSpec("child"))
+            return name
 
+        items, lock = Items(flow, expire), asyncio.Lock()
+        return await outcomes_of(wrap(start("first"), SECS), wrap(start("second"), SECS), items.slow())
+
+    assert Run(queue, flow_function).result() == ["first", "second", None]
+
+
+def test_timeout_ends_a_wait_that_has_not_begun_beside_a_slow_step(queue, expire):
+    async def flow_function(flow):
         items = Items(flow, expire)
-        return await outcomes_of(wrap(pause(), SECS), items.slow())
+        approval = with_timeout(flow.wait("approval", timeout_secs=3600), 2 * SECS)
+        return await outcomes_of(items.healthy(), approval, items.slow(5 * SECS))
 
-    assert Run(queue, flow_function).result() == ["resumed", None]
+    assert Run(queue, flow_function).result() == ["saved", "TimeoutError", None]
 
 
-def test_poll_does_not_use_up_its_count_after_a_failure(queue, expire):
+def test_step_can_wait_for_the_sleeps_of_another_task_after_a_failure(queue, expire):
     async def flow_function(flow):
-        async def poll(task):
+        async def refill():
             await items.has_fetched.wait()
-            for _ in range(2):
-                await asyncio.sleep(0.001)  # sleep: polls
-            return task.done()
+            for _ in range(5):
+                await asyncio.sleep(0.001)  # sleep: a rate limit
+            has_token.set()
+
+        items, has_token = Items(flow, expire), asyncio.Event()
+        return await outcomes_of(items.healthy(), items.fail(), flow.step("limited", has_token.wait), refill())
+
+    assert Run(queue, flow_function).result() == ["saved", "Flaky", True, None]
+
+
+def test_timeout_interrupts_the_step_of_a_task_whose_creator_has_ended(queue, expire):
+    async def flow_function(flow):
+        async def create():
+            return asyncio.create_task(items.slow(10 * SECS))
+
+        async def item():
+            task = await asyncio.create_task(create())
+            try:
+                await with_timeout(asyncio.Event().wait(), SECS)
+            except TimeoutError:
+                return task.cancel()
 
         items = Items(flow, expire)
-        slow = asyncio.create_task(items.slow(5 * SECS))
-        return await outcomes_of(items.healthy(), items.fail(), slow, poll(slow))
+        return await outcomes_of(items.healthy(), items.fail(), item())
 
-    assert Run(queue, flow_function).result() == ["saved", "Flaky", None, True]
+    assert Run(queue, flow_function).result() == ["saved", "Flaky", True]
 
 
 def test_timeout_does_not_count_the_wait_for_a_cancelled_step(queue, expire):
@@ -179,23 +207,25 @@ def test_pause_that_takes_too_long_ends_the_attempt_and_stores_no_timeout(queue,
         return await outcomes_of(with_timeout(items.healthy(), SECS), items.fail(), items.slow(2 * MAX_PAUSE_SECS))
 
     run = Run(queue, flow_function)
-    assert "step 'slow' has held up the timers of other tasks" in run.run().last_error
+    assert "step 'slow' has kept the timeouts of other tasks paused" in run.run().last_error
     assert [(step.name, step.events) for step in run.steps if step.ended_at] == [("fetch", ()), ("slow", ())]
     finish(run, clock)
     assert run.result() == ["saved", "Flaky", None]
 
 
-def test_paused_timeout_can_end_a_hung_step_once_the_pause_has_taken_too_long(queue, expire):
+@pytest.mark.parametrize("progress_secs", [None, SECS])
+def test_paused_timeout_can_end_a_hung_step_once_the_pause_has_taken_too_long(queue, expire, progress_secs):
     async def flow_function(flow):
         items = Items(flow, expire)
         items.has_fetched.set()
         backup = asyncio.create_task(items.slow(10**9))
         primary = asyncio.create_task(with_timeout(items.fail(), 5 * SECS))
-        await asyncio.wait([primary])
+        while not primary.done():
+            await asyncio.wait([primary], timeout=progress_secs)
         backup.cancel()
         await outcomes_of(primary, backup)
 
-    assert "step 'slow' has held up" in Run(queue, flow_function).run().last_error
+    assert "step 'slow' has kept" in Run(queue, flow_function).run().last_error
 
 
 @pytest.mark.parametrize(("slow_secs", "other_secs"), [(3600, SECS), (None, 3600)])

@@ -1,19 +1,23 @@
-"""Pauses timers while calls are held back, so that no task gives up because of that delay.
+"""Pauses deadlines while calls are held back, so that no task gives up because of that delay.
 
-Calls are held back while the running steps must end first, and while `admission` has a surplus. A timer then runs only
-if it is *around* a step that is in progress, because it may have to interrupt that step. It is around the calls of its
-*owner*, of the owner's descendants, and of the tasks that these have waited for. See `_owner` for sleeps.
+Calls are held back while the running steps must end first, as after a failure or before a method such as `start`, and
+while `admission` has a surplus. A deadline then runs only if it is *around* a busy task, because it may have to
+interrupt that task's step. It is around its own task, its descendants, and the tasks that these have waited for.
 
-A paused timer may be the only way to end a step that has none around it. After `MAX_PAUSE_SECS` of such a step, the run
-halts and all timers resume. They are no longer stored, so the retry is unaffected by what they cause.
+Every timer is a *deadline*, except a sleep that limits nothing. A task is *busy* if it has a step in progress, or is in
+such a sleep within a slot.
+
+A paused timeout may be the only way to end a step that has no deadline around it. After `MAX_PAUSE_SECS` of such a
+step, the run halts and all timers resume. They are no longer stored, so the retry is unaffected by what they cause.
 """
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Container
+from typing import NoReturn
 
 from telha_queue.tasks.retry_classification import Retry
+from telha_queue.workflows.overlap.admission import Admission
 from telha_queue.workflows.overlap.branches import Branches
 from telha_queue.workflows.overlap.calls import Branch, Event, Request
 from telha_queue.workflows.overlap.replay import OverlappingReplay
@@ -22,76 +26,114 @@ from telha_queue.workflows.overlap.waiting import Waiting
 
 MAX_PAUSE_SECS = 300
 
+Timers = dict[Event, Branch]
+"""Each with the task that it belongs to."""
+
 
 class Pauses:
     """The paused timers of one run."""
 
-    def __init__(self, replay: OverlappingReplay, waiting: Waiting, branches: Branches, running: Running) -> None:
-        self._replay, self._waiting, self._branches, self._running = replay, waiting, branches, running
+    def __init__(
+        self, replay: OverlappingReplay, waiting: Waiting, branches: Branches, running: Running, admission: Admission
+    ) -> None:
+        self._replay, self._waiting, self._branches = replay, waiting, branches
+        self._running, self._admission = running, admission
         self._paused: set[Event] = set()
-        self._unguarded: dict[Request, float] = {}
-        """The running steps that have no timer around them, each with the loop's time since which others are paused."""
-        self.ends_at: float | None = None
-        """The loop's time at which to call `update` again."""
+        self.checks_at: float | None = None
+        """While any timer is paused, the loop's time at which to call `update` again."""
+        self._running_at_check: set[Request] = set()
+        """The steps that were running `MAX_PAUSE_SECS` before that time."""
+        self._around_polls: set[Event] = set()
+        """The deadlines that have run during a holder's second or later sleep."""
 
-    def update(self, requests: list[Request], *, has_surplus: bool) -> None:
+    def update(self, requests: list[Request]) -> None:
         """Pause the timers that must not run now, and resume all others. `requests` are the admitted new calls.
 
-        Raises Suspended if the pause has taken too long.
+        Raises Suspended if it halts the run.
         """
-        replay, running, around = self._replay, self._running, self._branches.around
-        if not (self._waiting.events and replay.stores_events):
+        running, admission = self._running, self._admission
+        if not ((self._waiting.events or admission.surpluses) and self._holds_back(requests)):
             self.resume_all()
             return
-        has_steps = bool(running.functions) or replay.is_in_step
-        holds_all = (running.is_draining and has_steps) or (has_surplus and not replay.is_halted)
-        methods = [each for each in requests if each.call.digest is None and running.functions]
-        if not (holds_all or methods):
-            self.resume_all()
-            return
-        owners = self._owners()
-        around_steps = around(self._in_progress(requests))
-        paused = {timer for timer, owner in owners.items() if owner not in around_steps}
-        if not holds_all:  # a `flow.wait` in the background may be held back for a whole batch, which must go on
-            around_methods = around(methods)
-            paused = {timer for timer in paused if owners[timer] in around_methods}
-        if has_surplus:  # a holder may poll for one that is held back, with a step in each round
-            for timer in paused - self._paused:
-                self._branches.restart_timer(timer)
-        self._pause_only(paused)
-        self._limit_pause(guards={owner for timer, owner in owners.items() if timer not in paused})
-
-    def _owners(self) -> dict[Event, Branch]:
-        parents = {task.branch.parent for task in self._branches.tasks.values()}
-        return {timer: owner for timer in self._waiting.timers() if (owner := _owner(timer, parents)) is not None}
-
-    def _in_progress(self, requests: list[Request]) -> list[Request]:
-        """Return the calls that are running, are about to be stored, or are about to begin."""
-        running = self._running
-        calls = [*running.functions, *(each for each in self._waiting.ready if isinstance(each, Request))]
+        if isinstance(next(iter(self._waiting.ready), None), Request):
+            return  # that step is delivered next, so a whole batch that ends at once needs only one update
+        deadlines, sleeps = self._classify_timers()
+        busy = [each.branch for each in running.functions]
         if not running.is_draining:
-            calls += (each for each in requests if each.call.digest is not None or not running.functions)
-        return calls
+            busy += (each.branch for each in requests if each.call.digest is not None or not running.functions)
+            sleeps = {timer: task for timer, task in sleeps.items() if admission.is_in_slot(task)}
+            busy += sleeps.values()
+        around_busy = self._branches.around(busy)
+        self._pause_only({timer for timer, task in deadlines.items() if task not in around_busy})
+        if admission.surpluses and not running.is_draining:
+            admission.record_busy(busy)
+            self._check_polls(deadlines, sleeps)
+        self._check_long_steps(deadlines)
 
-    def _limit_pause(self, guards: set[Branch]) -> None:
-        now, around = asyncio.get_running_loop().time(), self._branches.around
-        steps = (each for each in self._running.functions if self._paused and guards.isdisjoint(around([each])))
-        self._unguarded = {each: self._unguarded.get(each, now) for each in steps}
-        self.ends_at = None
-        if not self._unguarded:
+    def _holds_back(self, requests: list[Request]) -> bool:
+        replay, running = self._replay, self._running
+        if not replay.stores_events:
+            return False
+        if self._admission.surpluses and not replay.is_halted:
+            return True
+        if running.is_draining:
+            return bool(running.functions) or replay.is_in_step
+        # A method such as `wait` takes time in any case, and a timeout may be what ends it.
+        return bool(running.functions) and any(each.call.digest is None and not each.call.may_wait for each in requests)
+
+    def _classify_timers(self) -> tuple[Timers, Timers]:
+        """Return the deadlines, and the sleeps that limit nothing.
+
+        A task that begins with a sleep is a mere timer of its creator, as in a race. A sleep is a deadline if its task
+        has any other child. So is a holder's second sleep without a call, which may be a poll.
+        """
+        timers = {each: each.starter for each in self._waiting.timers() if each.starter is not None}
+        tasks = [each.branch for each in self._branches.tasks.values()]
+        mere_timers = {task for timer, task in timers.items() if _begins_with(task, timer)}
+        mere_timers.difference_update(each.parent for each in tasks)
+        parents = {each.parent for each in tasks if each not in mere_timers}
+        deadlines: Timers = {}
+        sleeps: Timers = {}
+        for timer, task in timers.items():
+            owner = task.parent if timer.is_sleep and task in mere_timers and task.parent is not None else task
+            is_poll = timer.calls_at_last_sleep == task.calls_ended and self._admission.is_in_slot(task)
+            if owner in parents or is_poll or not timer.is_sleep:
+                deadlines[timer] = owner
+            else:
+                sleeps[timer] = task
+        return deadlines, sleeps
+
+    def _check_polls(self, deadlines: Timers, sleeps: Timers) -> None:
+        """A holder that alternates steps and sleeps may be polling for one that is held back, and must not time out."""
+        pollers = self._branches.around(task for timer, task in sleeps.items() if timer.calls_at_last_sleep is not None)
+        self._around_polls.intersection_update(deadlines)
+        self._around_polls.update(timer for timer, task in deadlines.items() if task in pollers)
+        if any(each in self._waiting.ready for each in self._around_polls):
+            self._halt(self._admission.polled_too_long())
+
+    def _check_long_steps(self, deadlines: Timers) -> None:
+        replay, now = self._replay, asyncio.get_running_loop().time()
+        if not self._paused or (self.checks_at is not None and now < self.checks_at):
             return
-        oldest = min(self._unguarded, key=self._unguarded.__getitem__)
-        self.ends_at = max(self._unguarded[oldest] + MAX_PAUSE_SECS, min(each.due_at for each in self._paused))
-        if now >= self.ends_at:
-            self._replay.stores_events = False
-            self.resume_all()
-            self._replay.halt(_too_long(oldest))
+        long_steps = self._running_at_check & self._running.functions
+        self.checks_at, self._running_at_check = now + MAX_PAUSE_SECS, set(self._running.functions)
+        is_overdue = any(not each.is_sleep and each.due_at <= now for each in self._paused)
+        if not is_overdue or (replay.is_ending and not replay.is_halted):  # a stopping worker has its own limit
+            return
+        guards = {task for timer, task in deadlines.items() if timer.delay >= MAX_PAUSE_SECS}  # not a progress loop's
+        for step in sorted(long_steps, key=lambda each: each.order):
+            if guards.isdisjoint(self._branches.around([step.branch])):
+                self._halt(_too_long(step))
+
+    def _halt(self, reason: Exception) -> NoReturn:
+        self._replay.stores_events = False
+        self.resume_all()
+        self._replay.halt(reason)
 
     def resume_all(self) -> None:
         """Let every timer run for the time that it had left."""
         if self._paused:
             self._pause_only(set())
-            self._unguarded, self.ends_at = {}, None
 
     def _pause_only(self, timers: set[Event]) -> None:
         for timer in self._paused - timers:
@@ -99,23 +141,16 @@ class Pauses:
         for timer in timers - self._paused:
             self._branches.pause_timer(timer)
         self._paused = timers
+        if not timers:
+            self.checks_at, self._running_at_check = None, set()
 
 
-def _owner(timer: Event, parents: Container[Branch | None]) -> Branch | None:
-    """Return the task whose wait a timer may limit, which is usually the one that has started it.
-
-    A repeated sleep may be a poll, and one beside a task's children may be their deadline. Any other sleep either
-    follows a step and limits nothing, or precedes all steps and may be the creator's deadline, as in a race.
-    """
-    task = timer.starter
-    assert task is not None
-    if timer.steps_at_last_sleep in (None, task.steps_received) or task in parents or task.parent is None:
-        return task
-    return None if task.steps_received else task.parent
+def _begins_with(task: Branch, timer: Event) -> bool:
+    return timer.is_sleep and timer.calls_at_last_sleep is None and not task.calls_ended
 
 
 def _too_long(request: Request) -> Retry:
     return Retry(
-        f"step {request.call.name!r} has held up the timers of other tasks for {MAX_PAUSE_SECS} seconds. To let a step "
-        "take that long, put an asyncio timeout around it"
+        f"step {request.call.name!r} has kept the timeouts of other tasks paused for {MAX_PAUSE_SECS} seconds. To let "
+        "a step take that long, put an asyncio timeout around it"
     )
