@@ -684,14 +684,17 @@ def test_timeout_around_a_slot_does_not_count_the_holders_that_go_first(queue, c
     assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
 
 
-def test_main_task_may_report_progress_while_the_holders_sleep(queue, clock, monkeypatch):
+@pytest.mark.parametrize("sleeps", [1, 3])
+def test_main_task_may_report_progress_while_the_holders_sleep(queue, clock, monkeypatch, sleeps):
     monkeypatch.setattr(admission, "STUCK_SECS", 1)
     calls = failing("abcd")
 
     async def flow_function(flow):
         async def work(item):
             await flow.step("fetch", calls, item)
-            await asyncio.sleep(0.02)  # sleep: a rate limit, which is longer than the timeout below
+            for number in range(sleeps):
+                await flow.step("page", str, [item, number])
+                await asyncio.sleep(0.02)  # sleep: a rate limit, which is longer than the timeout below
 
         batch = asyncio.create_task(each_acquires(asyncio.Semaphore(2), work, "abcde"))
         while not batch.done():

@@ -9,7 +9,6 @@ import pytest
 
 from telha_queue import JobSpec, JobState
 from telha_queue.worker import Worker
-from telha_queue.workflows.overlap.pauses import MAX_PAUSE_SECS
 from tests.workflows.asyncio_programs import Flaky
 from tests.workflows.harness import (
     ACME,
@@ -125,20 +124,37 @@ def test_every_kind_of_deadline_interrupts_its_own_step_on_time_after_a_failure(
     assert Run(queue, flow_function).result() == ["saved", "Flaky", "TimeoutError"]
 
 
-@pytest.mark.parametrize("wrap", WRAPPERS)
-def test_deadline_does_not_count_the_wait_of_start_for_a_slow_step(queue, expire, wrap):
+@pytest.mark.parametrize("wrap", [with_timeout, asyncio.wait_for, with_anyio, watched_by_a_sibling])
+def test_timeout_does_not_count_the_wait_of_start_for_a_slow_step(queue, expire, wrap):
     async def flow_function(flow):
-        async def start(name):
-            async with lock:
-                if name == "first":
-                    await items.fetch()
-                await flow.start(name, JobSpec("child"))
-            return name
+        async def start():
+            await items.fetch()
+            await flow.start("child", JobSpec("child"))
+            return "started"
 
-        items, lock = Items(flow, expire), asyncio.Lock()
-        return await outcomes_of(wrap(start("first"), SECS), wrap(start("second"), SECS), items.slow())
+        items = Items(flow, expire)
+        return await outcomes_of(wrap(start(), SECS), items.slow())
 
-    assert Run(queue, flow_function).result() == ["first", "second", None]
+    assert Run(queue, flow_function).result() == ["started", None]
+
+
+@pytest.mark.parametrize("wrap", WRAPPERS)
+def test_wait_of_start_leaves_the_deadlines_of_other_tasks_running(queue, expire, wrap):
+    async def flow_function(flow):
+        async def start():
+            await items.fetch()
+            await flow.start("child", JobSpec("child"))
+
+        async def watch():
+            with suppress(TimeoutError):
+                await wrap(asyncio.Event().wait(), SECS)
+            return slow.cancel()
+
+        items = Items(flow, expire)
+        slow = asyncio.create_task(items.slow(10 * SECS))
+        return await outcomes_of(start(), watch())
+
+    assert Run(queue, flow_function).result() == [None, True]
 
 
 def test_timeout_ends_a_wait_that_has_not_begun_beside_a_slow_step(queue, expire):
@@ -201,39 +217,10 @@ def test_timeout_does_not_count_the_wait_for_a_cancelled_step(queue, expire):
     assert Run(queue, flow_function).result() == ["saved", None]
 
 
-def test_pause_that_takes_too_long_ends_the_attempt_and_stores_no_timeout(queue, clock, expire):
+def test_pause_lasts_as_long_as_the_slow_step(queue, expire):
     async def flow_function(flow):
         items = Items(flow, expire)
-        return await outcomes_of(with_timeout(items.healthy(), SECS), items.fail(), items.slow(2 * MAX_PAUSE_SECS))
-
-    run = Run(queue, flow_function)
-    assert "step 'slow' has kept the timeouts of other tasks paused" in run.run().last_error
-    assert [(step.name, step.events) for step in run.steps if step.ended_at] == [("fetch", ()), ("slow", ())]
-    finish(run, clock)
-    assert run.result() == ["saved", "Flaky", None]
-
-
-@pytest.mark.parametrize("progress_secs", [None, SECS])
-def test_paused_timeout_can_end_a_hung_step_once_the_pause_has_taken_too_long(queue, expire, progress_secs):
-    async def flow_function(flow):
-        items = Items(flow, expire)
-        items.has_fetched.set()
-        backup = asyncio.create_task(items.slow(10**9))
-        primary = asyncio.create_task(with_timeout(items.fail(), 5 * SECS))
-        while not primary.done():
-            await asyncio.wait([primary], timeout=progress_secs)
-        backup.cancel()
-        await outcomes_of(primary, backup)
-
-    assert "step 'slow' has kept" in Run(queue, flow_function).run().last_error
-
-
-@pytest.mark.parametrize(("slow_secs", "other_secs"), [(3600, SECS), (None, 3600)])
-def test_pause_goes_on_if_the_step_has_a_timeout_or_no_timer_is_overdue(queue, expire, slow_secs, other_secs):
-    async def flow_function(flow):
-        items = Items(flow, expire)
-        slow = with_timeout(items.slow(2 * MAX_PAUSE_SECS), slow_secs)
-        return await outcomes_of(with_timeout(items.healthy(), other_secs), items.fail(), slow)
+        return await outcomes_of(with_timeout(items.healthy(), SECS), items.fail(), items.slow(50 * SECS))
 
     assert Run(queue, flow_function).result() == ["saved", "Flaky", None]
 

@@ -58,6 +58,10 @@ class Admission:
         """Whether a branch runs within a slot of a semaphore that has a surplus."""
         return any(use.holder_of(branch) is not None for use in self.surpluses)
 
+    def held_back(self) -> list[Branch]:
+        """Return the holders that are not admitted."""
+        return [each for use in self.surpluses for each in self._slots.holders(use) if each not in use.admitted]
+
     def record_busy(self, branches: Iterable[Branch]) -> None:
         """Set `stuck_at`, given the branches that have a step in progress or a sleep that is not paused."""
         if any(map(self.is_in_slot, branches)):
