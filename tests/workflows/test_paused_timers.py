@@ -180,6 +180,43 @@ def test_step_can_wait_for_the_sleeps_of_another_task_after_a_failure(queue, exp
     assert Run(queue, flow_function).result() == ["saved", "Flaky", True, None]
 
 
+@pytest.mark.parametrize("wrap", WRAPPERS)
+def test_step_can_wait_for_the_timeout_of_a_helper_task_after_a_failure(queue, expire, wrap):
+    """A batching client sends its messages when no more have come for some time."""
+
+    async def flow_function(flow):
+        async def flush():
+            await items.has_fetched.wait()
+            with suppress(TimeoutError):
+                await wrap(asyncio.Queue().get(), 0.001)
+            is_sent.set()
+
+        items, is_sent = Items(flow, expire), asyncio.Event()
+        return await outcomes_of(items.healthy(), items.fail(), flow.step("publish", is_sent.wait), flush())
+
+    assert Run(queue, flow_function).result() == ["saved", "Flaky", True, None]
+
+
+@pytest.mark.parametrize("make_lock", [asyncio.Lock, asyncio.Semaphore, asyncio.Condition])
+@pytest.mark.parametrize("has_failure", [True, False])
+def test_timeout_does_not_count_the_wait_for_a_lock_whose_holder_is_held_back(queue, expire, make_lock, has_failure):
+    async def flow_function(flow):
+        async def first():
+            async with lock:
+                await items.fetch()
+                await flow.start("child", JobSpec("child"))
+
+        async def second():
+            async with lock:
+                return await flow.step("second", str, "done")
+
+        items, lock = Items(flow, expire), make_lock()
+        failing = [items.fail()] if has_failure else []
+        return (await outcomes_of(first(), with_timeout(second(), SECS), items.slow(), *failing))[1]
+
+    assert Run(queue, flow_function).result() == "done"
+
+
 def test_timeout_interrupts_the_step_of_a_task_whose_creator_has_ended(queue, expire):
     async def flow_function(flow):
         async def create():

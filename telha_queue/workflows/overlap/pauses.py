@@ -4,10 +4,14 @@ Calls are held back while the running steps must end first, as after a failure, 
 deadline then runs only if it is *around* a busy task, because it may have to interrupt that task's step. It is around
 its own task, its descendants, and the tasks that these have waited for.
 
+A *helper* is a task that is around no call and no wait for a lock, such as the background task of a client. A step may
+depend on it, so its deadlines count as its creator's.
+
 Every timer is a *deadline*, except a sleep that limits nothing. A task is *busy* if it has a step in progress, or is in
 such a sleep within a slot.
 
-A method such as `start` also waits for the running steps. All other calls go on, so only the timeouts around it pause.
+A method such as `start` also waits for the running steps. All other calls go on, so the only timeouts that pause are
+those around it, or around a wait for a lock.
 """
 
 from __future__ import annotations
@@ -57,7 +61,7 @@ class Pauses:
             sleeps = {timer: task for timer, task in sleeps.items() if admission.is_in_slot(task)}
             busy += sleeps.values()
         if not self._holds_all_back:
-            around_methods = self._branches.around(methods)
+            around_methods = self._branches.around([*methods, *(each for each in self._tasks() if each.is_acquiring)])
             deadlines = {each: task for each, task in deadlines.items() if task in around_methods and not each.is_sleep}
         around_busy = self._branches.around(busy)
         self._pause_only({timer for timer, task in deadlines.items() if task not in around_busy})
@@ -75,24 +79,29 @@ class Pauses:
     def _classify_timers(self) -> tuple[Timers, Timers]:
         """Return the deadlines, and the sleeps that limit nothing.
 
-        A task that begins with a sleep is a mere timer of its creator, as in a race. A sleep is a deadline if its task
-        has any other child. So is a holder's second sleep without a call, which may be a poll.
+        A sleep is a deadline if its task has a child. If a task begins with a sleep, it does not count as a child, and
+        the sleep counts as its creator's, as in a race. A holder's second sleep without a call may be a poll, and so is
+        also a deadline.
         """
         timers = {each: each.starter for each in self._waiting.timers() if each.starter is not None}
-        tasks = [each.branch for each in self._branches.tasks.values()]
+        tasks = self._tasks()
+        callers = [*(each.branch for each in self._waiting), *(each for each in tasks if each.calls_ended)]
+        not_helpers = self._branches.around([*callers, *(each for each in tasks if each.is_acquiring)])
         mere_timers = {task for timer, task in timers.items() if _begins_with(task, timer)}
         mere_timers.difference_update(each.parent for each in tasks)
         parents = {each.parent for each in tasks if each not in mere_timers}
         deadlines: Timers = {}
         sleeps: Timers = {}
         for timer, task in timers.items():
-            owner = task.parent if timer.is_sleep and task in mere_timers and task.parent is not None else task
             is_poll = timer.calls_at_last_sleep == task.calls_ended and self._admission.is_in_slot(task)
-            if owner in parents or is_poll or not timer.is_sleep:
-                deadlines[timer] = owner
+            if (task.parent if task in mere_timers else task) in parents or is_poll or not timer.is_sleep:
+                deadlines[timer] = next((each for each in task.lineage() if each in not_helpers), self._branches.main)
             else:
                 sleeps[timer] = task
         return deadlines, sleeps
+
+    def _tasks(self) -> list[Branch]:
+        return [each.branch for each in self._branches.tasks.values()]
 
     def _halt_if_poll_has_expired(self, deadlines: Timers, sleeps: Timers) -> None:
         """A holder that alternates steps and sleeps may be polling for one that is held back, and must not time out."""
