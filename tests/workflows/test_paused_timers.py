@@ -180,21 +180,88 @@ def test_step_can_wait_for_the_sleeps_of_another_task_after_a_failure(queue, exp
     assert Run(queue, flow_function).result() == ["saved", "Flaky", True, None]
 
 
-@pytest.mark.parametrize("wrap", WRAPPERS)
-def test_step_can_wait_for_the_timeout_of_a_helper_task_after_a_failure(queue, expire, wrap):
-    """A batching client sends its messages when no more have come for some time."""
+@pytest.mark.parametrize("wrap", [with_timeout, asyncio.wait_for, with_anyio])
+@pytest.mark.parametrize("is_lazy", [False, True])
+def test_step_can_wait_for_the_timeout_of_a_background_task_after_a_failure(queue, expire, wrap, is_lazy):
+    """A batching client sends its messages when no more have come for some time. The failing item may start it."""
 
     async def flow_function(flow):
         async def flush():
             await items.has_fetched.wait()
-            with suppress(TimeoutError):
-                await wrap(asyncio.Queue().get(), 0.001)
-            is_sent.set()
+            while True:
+                with suppress(TimeoutError):
+                    await wrap(asyncio.Queue().get(), 0.001)
+                is_sent.set()
 
-        items, is_sent = Items(flow, expire), asyncio.Event()
-        return await outcomes_of(items.healthy(), items.fail(), flow.step("publish", is_sent.wait), flush())
+        def start_client():
+            clients.add(task := asyncio.create_task(flush()))
+            task.add_done_callback(clients.discard)
 
-    assert Run(queue, flow_function).result() == ["saved", "Flaky", True, None]
+        async def fail():
+            if is_lazy:
+                start_client()
+            await items.fail()
+
+        items, is_sent, clients = Items(flow, expire), asyncio.Event(), set()
+        if not is_lazy:
+            start_client()
+        outcomes = await outcomes_of(items.healthy(), fail(), flow.step("publish", is_sent.wait))
+        clients.pop().cancel()
+        return outcomes
+
+    assert Run(queue, flow_function).result() == ["saved", "Flaky", True]
+
+
+async def in_group(*coroutines):
+    async with asyncio.TaskGroup() as group:
+        for each in coroutines:
+            group.create_task(each)
+
+
+async def in_wait(*coroutines):
+    await asyncio.wait([*map(asyncio.create_task, coroutines)])
+
+
+async def in_as_completed(*coroutines):
+    for each in asyncio.as_completed(coroutines):
+        await each
+
+
+async def awaiting_the_last(*coroutines):
+    for task in reversed([*map(asyncio.create_task, coroutines)]):
+        await task
+
+
+async def awaiting_the_first(*coroutines):
+    await awaiting_the_last(*reversed(coroutines))
+
+
+@pytest.mark.parametrize(
+    "run_all", [outcomes_of, in_group, in_wait, in_as_completed, awaiting_the_last, awaiting_the_first]
+)
+@pytest.mark.parametrize("reports", [False, True])
+def test_consumer_does_not_give_up_on_a_producer_that_is_held_back(queue, clock, expire, run_all, reports):
+    """Its timeout is paused if the workflow is waiting for it. Otherwise it is in the background, and costs a retry."""
+
+    async def flow_function(flow):
+        async def produce():
+            work.put_nowait(await items.healthy())
+
+        async def consume():
+            try:
+                consumed.append(await with_timeout(work.get(), SECS))
+            except TimeoutError:
+                if reports:
+                    await flow.step("report", int)
+
+        items, work, consumed = Items(flow, expire), asyncio.Queue(), []
+        await run_all(produce(), outcomes_of(items.fail()), items.slow(), consume())
+        return consumed
+
+    run = Run(queue, flow_function)
+    assert ("a background task has timed out" in (run.run().last_error or "")) is (run_all is awaiting_the_first)
+    finish(run, clock)
+    assert run.result() == ["saved"]
 
 
 @pytest.mark.parametrize("make_lock", [asyncio.Lock, asyncio.Semaphore, asyncio.Condition])
