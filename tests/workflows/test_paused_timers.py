@@ -1,4 +1,4 @@
-"""A timer does not count the time for which the running steps of other tasks hold up the run."""
+"""A task does not time out because an error, a method or a stopping worker waits for the running steps of others."""
 
 import asyncio
 import threading
@@ -27,70 +27,41 @@ from tests.workflows.harness import (
 
 pytestmark = pytest.mark.quick
 
-WRAPPERS = with_timeout, asyncio.wait_for, with_anyio, racing_a_sleep, checked_after_a_sleep, watched_by_a_sibling
-
-
-@pytest.mark.parametrize("wrap", [with_timeout, asyncio.wait_for])
-@pytest.mark.parametrize("error", [Flaky, ConnectionError])
-def test_item_does_not_time_out_while_an_error_waits_for_a_slow_step(queue, clock, expire, wrap, error):
-    """Item a fails. Until the slow step of c has ended, b waits for its second step, and d for a slot."""
-    calls, has_fetched = Calls(a=[error()]), []
-
-    async def fetch(item):
-        calls(item)
-        await pass_turns(10)
-        while item == "c" and not has_fetched:
-            await pass_turns(10)
-        if item == "c":
-            await pass_turns(100)
-            expire()
-            await pass_turns(100)
-
-    async def flow_function(flow):
-        slots = asyncio.Semaphore(3)
-
-        async def process(item):
-            async with slots:
-                await flow.step("fetch", fetch, item)
-                has_fetched.append(item)
-                await flow.step("save", calls, item.upper())
-
-        async def process_or_skip(item):
-            with suppress(TimeoutError):
-                await wrap(process(item), 3600 if item == "c" else SECS)
-
-        for outcome in await asyncio.gather(*map(process_or_skip, "abcd"), return_exceptions=True):
-            if outcome is not None:
-                raise outcome
-
-    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
-    assert sorted(calls) == [*"ABCDaabcd"]
+TIMEOUTS = with_timeout, asyncio.wait_for, with_anyio, watched_by_a_sibling
+DEADLINES = *TIMEOUTS, racing_a_sleep, checked_after_a_sleep
 
 
 class Items:
-    """The items of one run. `slow` takes its time once `healthy` has received its first step."""
+    """The items of one run. `slow` takes its time once `is_ready` is set."""
 
     def __init__(self, flow, expire):
         self.flow, self.expire = flow, expire
-        self.has_fetched = asyncio.Event()
+        self.is_ready = asyncio.Event()
 
     async def fetch(self):
         await self.flow.step("fetch", pass_turns, 50)
-        self.has_fetched.set()
+        self.is_ready.set()
 
-    async def healthy(self):
-        await self.fetch()
-        await self.flow.step("save", int)
+    async def two_steps(self):
+        await self.flow.step("first", pass_turns, 50)
+        await self.flow.step("second", int)
+        self.is_ready.set()
         return "saved"
 
     async def fail(self):
         await self.flow.step("fail", raise_flaky)
 
+    async def fall_back(self):
+        try:
+            await self.fail()
+        except Flaky:
+            return await self.flow.step("fall back", str, "fallback")
+
     async def slow(self, secs=SECS):
         await self.flow.step("slow", self.take_time, secs)
 
     async def take_time(self, secs):
-        await self.has_fetched.wait()
+        await self.is_ready.wait()
         for _ in range(secs // SECS):
             await pass_turns(100)
             self.expire()
@@ -106,25 +77,154 @@ async def outcomes_of(*awaitables):
     return [type(each).__name__ if isinstance(each, Exception) else each for each in outcomes]
 
 
-@pytest.mark.parametrize("wrap", WRAPPERS)
-def test_no_kind_of_deadline_counts_the_wait_after_a_failure(queue, expire, wrap):
+@pytest.mark.parametrize("wrap", DEADLINES)
+def test_steps_begin_while_an_error_waits_if_a_timer_is_pending(queue, expire, wrap):
     async def flow_function(flow):
         items = Items(flow, expire)
-        return await outcomes_of(wrap(items.healthy(), SECS), items.fail(), items.slow())
+        return await outcomes_of(wrap(items.two_steps(), SECS), items.fail(), items.slow())
 
     assert Run(queue, flow_function).result() == ["saved", "Flaky", None]
 
 
-@pytest.mark.parametrize("wrap", WRAPPERS)
+def test_consumer_does_not_time_out_while_an_error_waits(queue, expire):
+    async def flow_function(flow):
+        async def produce():
+            work.put_nowait(await items.two_steps())
+
+        items, work = Items(flow, expire), asyncio.Queue()
+        consumer = asyncio.create_task(with_timeout(work.get(), SECS))
+        await outcomes_of(produce(), items.fail(), items.slow())
+        return await consumer
+
+    assert Run(queue, flow_function).result() == "saved"
+
+
+def test_error_waits_for_the_steps_that_were_running_but_not_for_later_ones(queue, clock):
+    calls = Calls()
+
+    async def flow_function(flow):
+        async def earlier():
+            await has_begun.wait()
+            calls("earlier")
+
+        async def later():
+            has_begun.set()
+            await is_caught.wait()
+            calls("later")
+
+        async def two_steps():
+            await flow.step("first", pass_turns, 50)
+            await flow.step("later", later)
+
+        async def catch():
+            with suppress(Flaky):
+                await flow.step("fail", raise_flaky)
+            await flow.step("undo", calls, "undo")
+            is_caught.set()
+
+        has_begun, is_caught = asyncio.Event(), asyncio.Event()
+        await asyncio.gather(flow.step("earlier", earlier), with_timeout(two_steps(), 3600), catch())
+        await flow.sleep("pause", 1)
+
+    assert (finish(Run(queue, flow_function), clock).state, calls) == (JobState.COMPLETED, ["earlier", "undo", "later"])
+
+
+@pytest.mark.parametrize("error", [Flaky, ConnectionError])
+def test_group_stores_a_step_that_began_while_its_error_waited(queue, clock, error):
+    """A transient error never reaches the group, and no step begins after it."""
+    calls = Calls(a=[error()])
+
+    async def flow_function(flow):
+        async def fail():
+            calls("a")
+
+        async def slow():
+            await (has_begun if error is Flaky else has_fetched).wait()
+            await pass_turns(100)
+
+        async def save():
+            has_begun.set()
+            await pass_turns(2000)
+            calls("save")
+
+        async def two_steps():
+            await flow.step("fetch", pass_turns, 50)
+            has_fetched.set()
+            await flow.step("save", save)
+
+        has_fetched, has_begun = asyncio.Event(), asyncio.Event()
+        async with asyncio.TaskGroup() as group:
+            for each in flow.step("fail", fail), flow.step("slow", slow), with_timeout(two_steps(), 3600):
+                group.create_task(each)
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert calls == (["a", "save", "a"] if error is Flaky else ["a", "a", "save"])
+
+
+@pytest.mark.parametrize("wrap", TIMEOUTS)
+def test_timeout_does_not_count_the_wait_of_its_own_error(queue, expire, wrap):
+    async def flow_function(flow):
+        items = Items(flow, expire)
+        return await outcomes_of(wrap(items.fall_back(), SECS), items.fetch(), items.slow(50 * SECS))
+
+    assert Run(queue, flow_function).result() == ["fallback", None, None]
+
+
+def test_timeout_goes_on_with_the_time_that_it_had_left(queue, expire):
+    """Each step takes `SECS`, and so does the wait of the error."""
+    calls = Calls()
+
+    async def take_time(name):
+        calls(name)
+        expire()
+        await pass_turns(100)
+
+    async def flow_function(flow):
+        async def pages():
+            await flow.step("page", take_time, "a")
+            has_page.set()
+            with suppress(Flaky):
+                await items.fail()
+            for name in "bcd":
+                await flow.step("page", take_time, name)
+
+        async def fetch():
+            await has_page.wait()
+            await items.fetch()
+
+        items, has_page = Items(flow, expire), asyncio.Event()
+        return await outcomes_of(with_timeout(pages(), 2.5 * SECS), fetch(), items.slow())
+
+    assert (Run(queue, flow_function).result()[0], calls) == ("TimeoutError", [*"abc"])
+
+
+@pytest.mark.parametrize("wrap", DEADLINES)
 def test_every_kind_of_deadline_interrupts_its_own_step_on_time_after_a_failure(queue, expire, wrap):
     async def flow_function(flow):
         items = Items(flow, expire)
-        return await outcomes_of(items.healthy(), items.fail(), wrap(items.slow(10 * SECS), SECS))
+        return await outcomes_of(items.fetch(), items.fail(), wrap(items.slow(10 * SECS), SECS))
 
-    assert Run(queue, flow_function).result() == ["saved", "Flaky", "TimeoutError"]
+    assert Run(queue, flow_function).result() == [None, "Flaky", "TimeoutError"]
 
 
-@pytest.mark.parametrize("wrap", [with_timeout, asyncio.wait_for, with_anyio, watched_by_a_sibling])
+@pytest.mark.parametrize("wrap", DEADLINES)
+def test_step_can_wait_for_the_timer_of_another_task_after_a_failure(queue, expire, wrap):
+    """A batching client sends its messages when no more have come for some time."""
+
+    async def flow_function(flow):
+        async def flush():
+            await items.is_ready.wait()
+            with suppress(TimeoutError):
+                await wrap(asyncio.Queue().get(), 0.001)
+            is_sent.set()
+
+        items, is_sent = Items(flow, expire), asyncio.Event()
+        return await outcomes_of(items.fetch(), items.fail(), flow.step("publish", is_sent.wait), flush())
+
+    assert Run(queue, flow_function).result() == [None, "Flaky", True, None]
+
+
+@pytest.mark.parametrize("wrap", TIMEOUTS)
 def test_timeout_does_not_count_the_wait_of_start_for_a_slow_step(queue, expire, wrap):
     async def flow_function(flow):
         async def start():
@@ -138,168 +238,31 @@ def test_timeout_does_not_count_the_wait_of_start_for_a_slow_step(queue, expire,
     assert Run(queue, flow_function).result() == ["started", None]
 
 
-@pytest.mark.parametrize("wrap", WRAPPERS)
-def test_wait_of_start_leaves_the_deadlines_of_other_tasks_running(queue, expire, wrap):
-    async def flow_function(flow):
-        async def start():
-            await items.fetch()
-            await flow.start("child", JobSpec("child"))
-
-        async def watch():
-            with suppress(TimeoutError):
-                await wrap(asyncio.Event().wait(), SECS)
-            return slow.cancel()
-
-        items = Items(flow, expire)
-        slow = asyncio.create_task(items.slow(10 * SECS))
-        return await outcomes_of(start(), watch())
-
-    assert Run(queue, flow_function).result() == [None, True]
-
-
-def test_timeout_ends_a_wait_that_has_not_begun_beside_a_slow_step(queue, expire):
-    async def flow_function(flow):
-        items = Items(flow, expire)
-        approval = with_timeout(flow.wait("approval", timeout_secs=3600), 2 * SECS)
-        return await outcomes_of(items.healthy(), approval, items.slow(5 * SECS))
-
-    assert Run(queue, flow_function).result() == ["saved", "TimeoutError", None]
-
-
-def test_step_can_wait_for_the_sleeps_of_another_task_after_a_failure(queue, expire):
-    async def flow_function(flow):
-        async def refill():
-            await items.has_fetched.wait()
-            for _ in range(5):
-                await asyncio.sleep(0.001)  # sleep: a rate limit
-            has_token.set()
-
-        items, has_token = Items(flow, expire), asyncio.Event()
-        return await outcomes_of(items.healthy(), items.fail(), flow.step("limited", has_token.wait), refill())
-
-    assert Run(queue, flow_function).result() == ["saved", "Flaky", True, None]
-
-
-@pytest.mark.parametrize("wrap", [with_timeout, asyncio.wait_for, with_anyio])
-@pytest.mark.parametrize("is_lazy", [False, True])
-def test_step_can_wait_for_the_timeout_of_a_background_task_after_a_failure(queue, expire, wrap, is_lazy):
-    """A batching client sends its messages when no more have come for some time. The failing item may start it."""
-
-    async def flow_function(flow):
-        async def flush():
-            await items.has_fetched.wait()
-            while True:
-                with suppress(TimeoutError):
-                    await wrap(asyncio.Queue().get(), 0.001)
-                is_sent.set()
-
-        def start_client():
-            clients.add(task := asyncio.create_task(flush()))
-            task.add_done_callback(clients.discard)
-
-        async def fail():
-            if is_lazy:
-                start_client()
-            await items.fail()
-
-        items, is_sent, clients = Items(flow, expire), asyncio.Event(), set()
-        if not is_lazy:
-            start_client()
-        outcomes = await outcomes_of(items.healthy(), fail(), flow.step("publish", is_sent.wait))
-        clients.pop().cancel()
-        return outcomes
-
-    assert Run(queue, flow_function).result() == ["saved", "Flaky", True]
-
-
-async def in_group(*coroutines):
-    async with asyncio.TaskGroup() as group:
-        for each in coroutines:
-            group.create_task(each)
-
-
-async def in_wait(*coroutines):
-    await asyncio.wait([*map(asyncio.create_task, coroutines)])
-
-
-async def in_as_completed(*coroutines):
-    for each in asyncio.as_completed(coroutines):
-        await each
-
-
-async def awaiting_the_last(*coroutines):
-    for task in reversed([*map(asyncio.create_task, coroutines)]):
-        await task
-
-
-async def awaiting_the_first(*coroutines):
-    await awaiting_the_last(*reversed(coroutines))
-
-
-@pytest.mark.parametrize(
-    "run_all", [outcomes_of, in_group, in_wait, in_as_completed, awaiting_the_last, awaiting_the_first]
-)
-@pytest.mark.parametrize("reports", [False, True])
-def test_consumer_does_not_give_up_on_a_producer_that_is_held_back(queue, clock, expire, run_all, reports):
-    """Its timeout is paused if the workflow is waiting for it. Otherwise it is in the background, and costs a retry."""
-
-    async def flow_function(flow):
-        async def produce():
-            work.put_nowait(await items.healthy())
-
-        async def consume():
-            try:
-                consumed.append(await with_timeout(work.get(), SECS))
-            except TimeoutError:
-                if reports:
-                    await flow.step("report", int)
-
-        items, work, consumed = Items(flow, expire), asyncio.Queue(), []
-        await run_all(produce(), outcomes_of(items.fail()), items.slow(), consume())
-        return consumed
-
-    run = Run(queue, flow_function)
-    assert ("a background task has timed out" in (run.run().last_error or "")) is (run_all is awaiting_the_first)
-    finish(run, clock)
-    assert run.result() == ["saved"]
-
-
 @pytest.mark.parametrize("make_lock", [asyncio.Lock, asyncio.Semaphore, asyncio.Condition])
-@pytest.mark.parametrize("has_failure", [True, False])
-def test_timeout_does_not_count_the_wait_for_a_lock_whose_holder_is_held_back(queue, expire, make_lock, has_failure):
+@pytest.mark.parametrize("has_failed", [True, False])
+def test_timeout_does_not_count_the_wait_for_a_lock_whose_holder_is_delayed(queue, expire, make_lock, has_failed):
     async def flow_function(flow):
         async def first():
             async with lock:
-                await items.fetch()
-                await flow.start("child", JobSpec("child"))
+                await (items.fail() if has_failed else flow.start("child", JobSpec("child")))
 
         async def second():
             async with lock:
                 return await flow.step("second", str, "done")
 
         items, lock = Items(flow, expire), make_lock()
-        failing = [items.fail()] if has_failure else []
-        return (await outcomes_of(first(), with_timeout(second(), SECS), items.slow(), *failing))[1]
+        return (await outcomes_of(first(), with_timeout(second(), SECS), items.fetch(), items.slow()))[1]
 
     assert Run(queue, flow_function).result() == "done"
 
 
-def test_timeout_interrupts_the_step_of_a_task_whose_creator_has_ended(queue, expire):
+def test_timeout_ends_a_wait_that_has_not_begun_beside_a_slow_step(queue, expire):
     async def flow_function(flow):
-        async def create():
-            return asyncio.create_task(items.slow(10 * SECS))
-
-        async def item():
-            task = await asyncio.create_task(create())
-            try:
-                await with_timeout(asyncio.Event().wait(), SECS)
-            except TimeoutError:
-                return task.cancel()
-
         items = Items(flow, expire)
-        return await outcomes_of(items.healthy(), items.fail(), item())
+        approval = with_timeout(flow.wait("approval", timeout_secs=3600), 2 * SECS)
+        return await outcomes_of(items.fetch(), approval, items.slow(5 * SECS))
 
-    assert Run(queue, flow_function).result() == ["saved", "Flaky", True]
+    assert Run(queue, flow_function).result() == [None, "TimeoutError", None]
 
 
 def test_timeout_does_not_count_the_wait_for_a_cancelled_step(queue, expire):
@@ -314,19 +277,20 @@ def test_timeout_does_not_count_the_wait_for_a_cancelled_step(queue, expire):
             task = asyncio.create_task(flow.step("slow", clean_up_slowly))
             await flow.step("first", pass_turns, 10)
             task.cancel()
+            is_cancelled.set()
 
-        items = Items(flow, expire)
-        return await outcomes_of(with_timeout(items.healthy(), SECS), cancel())
+        async def save():
+            await is_cancelled.wait()
+            return await flow.step("save", str, "saved")
 
-    assert Run(queue, flow_function).result() == ["saved", None]
+        async def let_time_pass():
+            await flow.step("after the cancellation", is_cancelled.wait)
+            items.is_ready.set()
 
+        items, is_cancelled = Items(flow, expire), asyncio.Event()
+        return await outcomes_of(with_timeout(save(), SECS), cancel(), let_time_pass())
 
-def test_pause_lasts_as_long_as_the_slow_step(queue, expire):
-    async def flow_function(flow):
-        items = Items(flow, expire)
-        return await outcomes_of(with_timeout(items.healthy(), SECS), items.fail(), items.slow(50 * SECS))
-
-    assert Run(queue, flow_function).result() == ["saved", "Flaky", None]
+    assert Run(queue, flow_function).result() == ["saved", None, None]
 
 
 def test_anyio_deadline_that_is_extended_into_the_past_ends_the_attempt(queue, clock, expire):
@@ -335,46 +299,38 @@ def test_anyio_deadline_that_is_extended_into_the_past_ends_the_attempt(queue, c
     async def flow_function(flow):
         async def extend():
             with anyio.fail_after(SECS / 2) as scope:
-                await items.healthy()
+                await items.fall_back()
                 scope.deadline += 1
-                await flow.step("index", int)
-            return "indexed"
+                return await flow.step("index", str, "indexed")
 
         items = Items(flow, expire)
-        return await outcomes_of(extend(), items.fail(), items.slow())
+        return await outcomes_of(extend(), items.fetch(), items.slow())
 
     run = Run(queue, flow_function)
     assert "the deadline of an anyio scope was extended" in run.run().last_error
     finish(run, clock)
-    assert run.result() == ["indexed", "Flaky", None]
+    assert run.result() == ["indexed", None, None]
 
 
-def test_timeout_goes_on_with_the_time_that_it_had_left(queue, expire):
-    """Each step takes `SECS`, and so does the wait between them."""
-    calls, has_asked = Calls(), []
-
-    async def take_time(name):
-        calls(name)
-        expire()
-        await pass_turns(100)
-
-    async def slow():
-        while not has_asked:
-            await pass_turns(10)
-        await pass_turns(100)
-        await take_time("slow")
+@pytest.mark.parametrize("wrap", DEADLINES)
+def test_deadline_that_expires_while_a_transient_error_waits_is_not_stored(queue, clock, expire, wrap):
+    calls = Calls(a=[ConnectionError()])
 
     async def flow_function(flow):
-        async def pages():
-            for name in "abcd":
-                await flow.step("page", take_time, name)
-                has_asked.append(name)
+        async def fail():
+            calls("a")
 
-        steps = flow.step("fail", raise_flaky), flow.step("slow", slow), with_timeout(pages(), 2.5 * SECS)
-        outcomes = await asyncio.gather(*steps, return_exceptions=True)
-        return type(outcomes[2]).__name__
+        async def save():
+            await items.fetch()
+            return await flow.step("save", str, "saved")
 
-    assert (Run(queue, flow_function).result(), calls) == ("TimeoutError", ["a", "slow", "b", "c"])
+        items = Items(flow, expire)
+        return await outcomes_of(wrap(save(), SECS), flow.step("fail", fail), items.slow())
+
+    run = Run(queue, flow_function)
+    assert "ConnectionError" in run.run().last_error
+    finish(run, clock)
+    assert run.result() == ["saved", None, None]
 
 
 def test_item_does_not_time_out_while_a_stopping_worker_waits_for_a_slow_step(queue, expire):
@@ -405,6 +361,6 @@ def test_item_does_not_time_out_while_a_stopping_worker_waits_for_a_slow_step(qu
     worker.start()
     assert has_started.wait(60)
     assert worker.stop()
-    assert calls == []
+    assert (calls, run.record.attempts) == ([], 0)
     run.result()
     assert calls == ["save"]

@@ -62,6 +62,12 @@ class Admission:
         """Return the holders that are not admitted."""
         return [each for use in self.surpluses for each in self._slots.holders(use) if each not in use.admitted]
 
+    def idle_holders(self, busy: list[Branch]) -> set[Branch]:
+        """Return the holders whose slots have none of these branches."""
+        return {
+            each for use in self.surpluses for each in set(self._slots.holders(use)) - set(map(use.holder_of, busy))
+        }
+
     def record_busy(self, branches: Iterable[Branch]) -> None:
         """Set `stuck_at`, given the branches that have a step in progress or a sleep that is not paused."""
         if any(map(self.is_in_slot, branches)):

@@ -24,7 +24,7 @@ class RecordingReplay(StretchReplay):
     assigned: Step | None = None
     """The stored step of that call, in a stretch."""
     stores_events = True
-    """False once the run has halted because of a timer that its retry must not repeat."""
+    """False once a timer has expired in a run that is ending."""
     _is_reset_due = False
     """Whether the steps that the run has stored would have reset the attempts, but for a timeout that has now ended."""
 

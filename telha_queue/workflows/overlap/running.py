@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from asyncio import sleep  # by name, because users' tests patch `asyncio.sleep`
-from collections import deque
+from collections import OrderedDict, deque
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from contextvars import Context
@@ -12,6 +12,7 @@ from functools import partial
 from typing import Any, TypeVar
 
 from telha_queue.tasks import tracing
+from telha_queue.tasks.retry_classification import Released
 from telha_queue.workflows.overlap.branches import Branches
 from telha_queue.workflows.overlap.calls import Branch, Event, Interrupted, Request, running_call
 from telha_queue.workflows.overlap.equal_calls import equal_calls
@@ -37,14 +38,17 @@ class Running:
     def __init__(self, replay: OverlappingReplay, waiting: Waiting, branches: Branches, writes: Writes) -> None:
         self._replay, self._waiting, self._branches, self._writes = replay, waiting, branches, writes
         self._loop = asyncio.get_running_loop()
-        self.functions: set[Request] = set()
-        """The requests whose functions are running."""
-        self.failed: list[Request] = []
-        """Those whose functions have raised. Their errors wait until no function is running."""
+        self.functions: OrderedDict[Request, int] = OrderedDict()
+        """The requests whose functions are running, each with the number that had started before it."""
+        self._started = 0
+        self.failed: dict[Request, int] = {}
+        """Those whose functions have raised, each with the number that had started by then, which must end first."""
+        self.final_errors: dict[Request, BaseException] = {}
+        """Those of their errors that end the run instead of reaching the workflow. They wait for all functions."""
         self.interrupted: deque[Request] = deque()
         """Those that were cancelled after their steps had begun."""
         self.cancelled: set[Request] = set()
-        """The running ones whose tasks were cancelled. No step begins until they have ended."""
+        """The running ones whose tasks were cancelled."""
         self.timeouts: set[int] = set()
         """The keys of those that have expired, at least since the last step was stored."""
         self.is_after_event = False
@@ -57,9 +61,31 @@ class Running:
         return self._writes.submit(blocking, overlaps=True)
 
     @property
+    def is_ending(self) -> bool:
+        """Whether the run will end once the steps in progress have."""
+        return bool(self.final_errors) or (self._replay.is_ending and self._replay.is_in_step)
+
+    @property
     def is_draining(self) -> bool:
-        """Whether the running steps must end first, after a failure or a cancellation, or because the run ends."""
-        return bool(self.failed or self.cancelled or (self._replay.is_ending and self._replay.is_in_step))
+        """Whether no step may begin, because the running ones must end first.
+
+        While an error waits, that merely avoids work that may be unwanted. A pending timer would count the delay, so
+        steps then do begin, as if the failed step were still running.
+        """
+        if self.is_ending or self.has_error_due or not all(each.call.is_spared for each in self.cancelled):
+            return True
+        return bool(self.failed or self.cancelled) and not any(each.is_timer for each in self._waiting.events.values())
+
+    @property
+    def has_error_due(self) -> bool:
+        """Whether the functions that were running when a step failed have ended."""
+        if not self.failed or (self.functions and self.is_ending):
+            return False
+        return next(iter(self.failed.values())) <= self._oldest_running
+
+    @property
+    def _oldest_running(self) -> int:
+        return next(iter(self.functions.values()), self._started)
 
     def end_turn(self) -> None:
         """Record that the tasks are idle, so that the calls which are waiting are in progress together."""
@@ -126,7 +152,8 @@ class Running:
 
     def _start(self, request: Request) -> None:
         """Scoped sessions and anyio's cancel scopes belong to one task, so until steps overlap, it is the caller's."""
-        self.functions.add(request)
+        self.functions[request] = self._started
+        self._started += 1
         if not self._replay.has_overlapped and not request.outcome.done():
             request.function_task = request.task
             request.outcome.set_result((RUN_HERE, None))
@@ -144,7 +171,7 @@ class Running:
         running_call.reset(token)
         self._in_caller = None
         if task.cancelling() > cancellations:
-            self.functions.discard(request)
+            self.functions.pop(request, None)
             self.cancelled.discard(request)
             self.interrupt(request)
             error, request.call.error = request.call.error, None  # anyio recognizes its own by the message
@@ -157,15 +184,17 @@ class Running:
         self._on_function_ended(request, task)
 
     def _on_function_ended(self, request: Request, task: asyncio.Task[Any]) -> None:
-        self.functions.discard(request)
+        self.functions.pop(request, None)
         self.cancelled.discard(request)
         if request in self._waiting:
             if task.cancelled():
                 request.call.error = asyncio.CancelledError()
-            if request.call.error is None:
+            if (error := request.call.error) is None:
                 self._waiting.ready[request] = None
             else:
-                self.failed.append(request)
+                self.failed[request] = self._started
+                if not isinstance(error, Exception) or self._replay.is_retried(error):
+                    self.final_errors[request] = error
         self._branches.wake()
 
     # Cancellation
@@ -206,11 +235,11 @@ class Running:
     def interrupt(self, request: Request) -> None:
         """Record that a call has been cancelled, and cancel its function."""
         self._waiting.remove(request)
-        if request in self.failed:
-            self.failed.remove(request)
+        self.failed.pop(request, None)
+        self.final_errors.pop(request, None)
         if request in self.functions and request.function_task is not None:
             if request.function_task is request.task:  # it was about to begin there
-                self.functions.discard(request)
+                self.functions.pop(request, None)
             else:
                 self.cancelled.add(request)
                 request.function_task.cancel()
@@ -267,6 +296,10 @@ class Running:
 
     def _deliver_event(self, event: Event) -> None:
         replay, waiting, branches = self._replay, self._waiting, self._branches
+        if event.is_timer and self.is_ending and replay.stores_events and not branches.is_closed:
+            # No step may begin, so the timer may have expired only for that reason. It must not affect the next run.
+            replay.stores_events = False
+            replay.halt(next(iter(self.final_errors.values()), Released("the worker is stopping")))
         # With nothing else to wait for, and no failed step that a retry would run, only one order is possible.
         has_rivals = branches.tasks or waiting.requests or len(waiting.events) > 1 or replay.raised
         if not replay.new_events:
@@ -279,7 +312,9 @@ class Running:
 
     async def deliver_error(self) -> None:
         """Record and deliver the error of the earliest call. If it is to be retried, the workflow does not see it."""
-        self.failed.remove(request := min(self.failed, key=lambda each: each.order))
+        due = (each for each, started in self.failed.items() if started <= self._oldest_running)
+        del self.failed[request := min(due, key=lambda each: each.order)]
+        self.final_errors.pop(request, None)
         call, error = request.call, request.call.error
         self._wait_for_halt(request)
         if self._branches.is_closed:
