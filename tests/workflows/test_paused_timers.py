@@ -333,6 +333,82 @@ def test_deadline_that_expires_while_a_transient_error_waits_is_not_stored(queue
     assert run.result() == ["saved", None, None]
 
 
+def test_transient_error_uses_an_attempt_although_a_timeout_cancels_its_call(queue, clock, expire):
+    """Each run first stores a step of the poller, which must not reset the attempts."""
+    calls = Calls(a=[ConnectionError()] * 10)
+
+    async def flow_function(flow):
+        async def fail():
+            calls("a")
+
+        async def poll():
+            for number in range(len(calls) + 1):
+                await flow.step("poll", str, number)
+            has_polled.set()
+            await asyncio.Event().wait()
+
+        items, has_polled = Items(flow, expire), asyncio.Event()
+        items.is_ready.set()
+        poller = asyncio.create_task(poll())
+        try:
+            await has_polled.wait()
+            await with_timeout(asyncio.gather(flow.step("fail", fail), items.slow(10 * SECS)), SECS)
+        finally:
+            poller.cancel()
+
+    record = finish(Run(queue, flow_function, max_attempts=3), clock)
+    assert (record.state, calls) == (JobState.DEAD, [*"aaa"])
+
+
+def test_sleep_goes_on_while_an_error_of_its_child_waits(queue, expire):
+    async def flow_function(flow):
+        async def tick():
+            child = asyncio.create_task(items.fail())
+            await items.fetch()
+            await asyncio.sleep(0.001)  # sleep: a rate limit
+            has_ticked.set()
+            await child
+
+        items, has_ticked = Items(flow, expire), asyncio.Event()
+        return await outcomes_of(tick(), flow.step("limited", has_ticked.wait))
+
+    assert Run(queue, flow_function).result() == ["Flaky", True]
+
+
+def test_no_step_begins_once_an_error_has_stopped_waiting(queue):
+    calls = Calls()
+
+    async def two_steps(flow):
+        await flow.step("first", pass_turns, 50)
+        await flow.step("second", calls, "second")
+
+    async def flow_function(flow):
+        with suppress(ExceptionGroup):
+            async with asyncio.timeout(3600), asyncio.TaskGroup() as group:
+                group.create_task(flow.step("fail", raise_flaky))
+                group.create_task(two_steps(flow))
+
+    Run(queue, flow_function).result()
+    assert calls == []
+
+
+def test_steps_begin_while_the_group_of_another_item_waits_for_its_steps(queue, expire):
+    async def flow_function(flow):
+        async def raise_outside_steps():
+            await flow.step("check", int)
+            raise Flaky
+
+        async def group_of_two():
+            async with asyncio.TaskGroup() as group:
+                group.create_task(items.slow())
+                group.create_task(raise_outside_steps())
+
+        items = Items(flow, expire)
+        return await outcomes_of(with_timeout(items.two_steps(), SECS), group_of_two())
+
+    assert Run(queue, flow_function).result() == ["saved", "ExceptionGroup"]
+
+
 def test_item_does_not_time_out_while_a_stopping_worker_waits_for_a_slow_step(queue, expire):
     calls, has_started, has_fetched = Calls(), threading.Event(), []
 

@@ -48,7 +48,9 @@ class Pauses:
             in_steps += (each.branch for each in requests if each.call.digest is not None or not running.functions)
         owners = self._branches.around(delayed) - self._branches.around(in_steps)
         timeouts = {each for each in self._waiting.timers() if each.starter in owners and not each.is_sleep}
-        self._pause_only(timeouts | self._slot_timers.update(in_steps) if has_surplus else timeouts)
+        if has_surplus:
+            timeouts |= self._slot_timers.update(in_steps)
+        self._pause_only(timeouts)
         if has_surplus and self._slot_timers.has_poll_expired:
             self._replay.halt(self._admission.polled_too_long())
 

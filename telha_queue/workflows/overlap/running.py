@@ -74,7 +74,7 @@ class Running:
         """
         if self.is_ending or self.has_error_due or not all(each.call.is_spared for each in self.cancelled):
             return True
-        return bool(self.failed or self.cancelled) and not any(each.is_timer for each in self._waiting.events.values())
+        return bool(self.failed or self.cancelled) and not self._waiting.has_timers
 
     @property
     def has_error_due(self) -> bool:
@@ -235,6 +235,9 @@ class Running:
     def interrupt(self, request: Request) -> None:
         """Record that a call has been cancelled, and cancel its function."""
         self._waiting.remove(request)
+        if self._has_halted_for(request):
+            self._branches.wake()
+            return
         self.failed.pop(request, None)
         self.final_errors.pop(request, None)
         if request in self.functions and request.function_task is not None:
@@ -252,6 +255,10 @@ class Running:
         if request.interruption is not None:
             self._record_timeout(request.interruption, request.branch)
         self._branches.wake()
+
+    def _has_halted_for(self, request: Request) -> bool:
+        """Whether a call's error is the outcome of the attempt. Unless it is recorded, any step resets the attempts."""
+        return request in self.final_errors and not self._replay.stores_events
 
     def _record_timeout(self, interruption: Interrupted, branch: Branch) -> None:
         """Like an error, a timeout recurs in a retry only if it is handled."""
@@ -314,10 +321,11 @@ class Running:
         """Record and deliver the error of the earliest call. If it is to be retried, the workflow does not see it."""
         due = (each for each, started in self.failed.items() if started <= self._oldest_running)
         del self.failed[request := min(due, key=lambda each: each.order)]
+        is_unwanted = self._branches.is_closed and not self._has_halted_for(request)
         self.final_errors.pop(request, None)
         call, error = request.call, request.call.error
         self._wait_for_halt(request)
-        if self._branches.is_closed:
+        if is_unwanted:
             await self.drop(request)
         elif isinstance(error, Exception):
             await self.submit(partial(request.context.run, self._replay.fail_call, call, error))

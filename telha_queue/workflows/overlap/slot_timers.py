@@ -36,7 +36,7 @@ class SlotTimers:
         self._around_polls.intersection_update(others)
         if not others:
             return set()
-        if pollers := [task for timer, task in sleeps.items() if timer.calls_at_last_sleep is not None]:
+        if pollers := [task for timer, task in sleeps.items() if timer.follows_a_sleep]:
             owners = around(pollers) - around(admission.held_back())  # the latter belong to the whole batch
             self._around_polls.update(timer for timer, task in others.items() if task in owners)
         idle, around_busy = admission.idle_holders(busy), around(busy)
@@ -60,8 +60,7 @@ class SlotTimers:
         if not sleeps:
             return sleeps, others
         tasks = [each.branch for each in self._branches.tasks.values() if self._admission.is_in_slot(each.branch)]
-        first_sleeps = (task for timer, task in sleeps.items() if timer.calls_at_last_sleep is None)
-        beginners = {task for task in first_sleeps if not task.calls_ended}
+        beginners = {task for timer, task in sleeps.items() if not (timer.follows_a_sleep or task.calls_ended)}
         beginners.difference_update(each.parent for each in tasks)
         parents = {each.parent for each in tasks if each not in beginners}.intersection(tasks)
         for timer, task in [*sleeps.items()]:

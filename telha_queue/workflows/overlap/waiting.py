@@ -60,6 +60,11 @@ class Waiting:
         """Return the timers, except those that had expired on entry."""
         return [each for each in self.events.values() if each.delay > 0]
 
+    @property
+    def has_timers(self) -> bool:
+        """Whether `timers` would return any."""
+        return any(each.delay > 0 for each in self.events.values())
+
     def thread_of(self, branch_id: int) -> Event | None:
         """Return a thread that a branch has started, and whose end it has not received."""
         threads = (each for each in self.events.values() if not each.is_timer)
