@@ -474,8 +474,11 @@ def test_cancelling_a_replayed_task_works_only_until_its_function_returns(queue,
     async def flow_function(flow):
         has_returned = asyncio.Event()
 
+        async def echo(name):  # threads could end in either order
+            return name
+
         async def branch(name):
-            value = await flow.step(name, str, name)
+            value = await flow.step(name, echo, name)
             has_returned.set()
             return value
 

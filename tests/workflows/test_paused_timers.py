@@ -360,6 +360,46 @@ def test_transient_error_uses_an_attempt_although_a_timeout_cancels_its_call(que
     assert (record.state, calls) == (JobState.DEAD, [*"aaa"])
 
 
+async def in_group(*coroutines):
+    async with asyncio.TaskGroup() as group:
+        for each in coroutines:
+            group.create_task(each)
+
+
+@pytest.mark.parametrize("together", [asyncio.gather, in_group])
+def test_step_that_began_while_an_error_waited_does_not_reset_the_attempts(queue, clock, together):
+    calls = Calls(a=[Flaky() for _ in range(10)])
+
+    async def flow_function(flow):
+        async def fail():
+            calls("a")
+
+        async def slow():
+            await has_begun.wait()
+
+        async def later():
+            has_begun.set()
+            await is_raised.wait()
+            await pass_turns(100)
+
+        async def raising():
+            try:
+                await flow.step("fail", fail)
+            finally:
+                is_raised.set()
+
+        async def loop():
+            for number in range(run + 1):
+                await flow.step(f"first {number}", pass_turns, 50)
+                await flow.step(f"later {number}", later)
+
+        has_begun, is_raised, run = asyncio.Event(), asyncio.Event(), len(calls)
+        async with asyncio.timeout(3600):
+            await together(raising(), loop(), *(flow.step(f"slow {each}", slow) for each in range(run + 1)))
+
+    assert (finish(Run(queue, flow_function, max_attempts=3), clock).state, calls) == (JobState.DEAD, [*"aaa"])
+
+
 def test_sleep_goes_on_while_an_error_of_its_child_waits(queue, expire):
     async def flow_function(flow):
         async def tick():

@@ -39,10 +39,11 @@ class Running:
         self._replay, self._waiting, self._branches, self._writes = replay, waiting, branches, writes
         self._loop = asyncio.get_running_loop()
         self.functions: OrderedDict[Request, int] = OrderedDict()
-        """The requests whose functions are running, each with the number that had started before it."""
-        self._started = 0
+        """The requests whose functions are running, each with the round in which its step has begun."""
+        self._round = 0
+        """Counts the times that steps begin. It advances before they do, because another step can fail meanwhile."""
         self.failed: dict[Request, int] = {}
-        """Those whose functions have raised, each with the number that had started by then, which must end first."""
+        """Those whose functions have raised, each with the last round whose steps must end before its error comes."""
         self.final_errors: dict[Request, BaseException] = {}
         """Those of their errors that end the run instead of reaching the workflow. They wait for all functions."""
         self.interrupted: deque[Request] = deque()
@@ -81,11 +82,11 @@ class Running:
         """Whether the functions that were running when a step failed have ended."""
         if not self.failed or (self.functions and self.is_ending):
             return False
-        return next(iter(self.failed.values())) <= self._oldest_running
+        return next(iter(self.failed.values())) < self._oldest_round
 
     @property
-    def _oldest_running(self) -> int:
-        return next(iter(self.functions.values()), self._started)
+    def _oldest_round(self) -> int:
+        return next(iter(self.functions.values()), self._round + 1)
 
     def end_turn(self) -> None:
         """Record that the tasks are idle, so that the calls which are waiting are in progress together."""
@@ -115,6 +116,7 @@ class Running:
         """Begin the steps of some functions, and then start those."""
         replay, waiting, begun = self._replay, self._waiting, []
         is_only_step = len(requests) == 1 and not replay.is_in_step
+        self._round += 1
         for request in requests:
             if request in waiting.new:  # it can be cancelled while another step begins
                 if len(waiting.requests[request.call.key]) > 1:
@@ -152,8 +154,7 @@ class Running:
 
     def _start(self, request: Request) -> None:
         """Scoped sessions and anyio's cancel scopes belong to one task, so until steps overlap, it is the caller's."""
-        self.functions[request] = self._started
-        self._started += 1
+        self.functions[request] = self._round
         if not self._replay.has_overlapped and not request.outcome.done():
             request.function_task = request.task
             request.outcome.set_result((RUN_HERE, None))
@@ -192,7 +193,7 @@ class Running:
             if (error := request.call.error) is None:
                 self._waiting.ready[request] = None
             else:
-                self.failed[request] = self._started
+                self.failed[request] = self._round
                 if not isinstance(error, Exception) or self._replay.is_retried(error):
                     self.final_errors[request] = error
         self._branches.wake()
@@ -319,7 +320,7 @@ class Running:
 
     async def deliver_error(self) -> None:
         """Record and deliver the error of the earliest call. If it is to be retried, the workflow does not see it."""
-        due = (each for each, started in self.failed.items() if started <= self._oldest_running)
+        due = (each for each, last_round in self.failed.items() if last_round < self._oldest_round)
         del self.failed[request := min(due, key=lambda each: each.order)]
         is_unwanted = self._branches.is_closed and not self._has_halted_for(request)
         self.final_errors.pop(request, None)
