@@ -400,6 +400,29 @@ def test_step_that_began_while_an_error_waited_does_not_reset_the_attempts(queue
     assert (finish(Run(queue, flow_function, max_attempts=3), clock).state, calls) == (JobState.DEAD, [*"aaa"])
 
 
+def test_steps_that_end_during_the_clean_up_of_a_failure_do_not_give_it_unlimited_attempts(queue, clock):
+    calls = Calls(a=[Flaky() for _ in range(10)])
+
+    async def flow_function(flow):
+        async def fail():
+            calls("a")
+
+        async def loop():
+            for number in range(2 * run + 2):
+                await flow.step("poll", pass_turns, 50 + number)
+            has_polled.set()
+
+        has_polled, run = asyncio.Event(), len(calls)
+        poller = asyncio.create_task(loop())
+        try:
+            await flow.step("fail", fail)
+        finally:
+            await has_polled.wait()
+            poller.cancel()
+
+    assert finish(Run(queue, flow_function, max_attempts=3), clock).state is JobState.DEAD
+
+
 def test_sleep_goes_on_while_an_error_of_its_child_waits(queue, expire):
     async def flow_function(flow):
         async def tick():
