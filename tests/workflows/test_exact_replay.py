@@ -791,11 +791,14 @@ def test_values_that_the_previous_release_replayed_are_returned_at_once(queue, c
     """It stored "b" and then "a", but its next run received "a" first, and stored "report" for that order."""
     calls, reports = Calls(c=[ConnectionError()]), []
 
+    async def fetch(item):  # threads could end in either order
+        return calls(item)
+
     async def flow_function(flow):
         order = []
 
         async def branch(item):
-            order.append(await flow.step("fetch", calls, item))
+            order.append(await flow.step("fetch", fetch, item))
 
         await asyncio.gather(*map(branch, "abc"))
         await asyncio.gather(flow.step("report", reports.append, order))
