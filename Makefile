@@ -42,10 +42,10 @@ STAMPS := $(addprefix .venv/.,made cli installed lint peers bench docs wheels)
 	@$(INSTALL) ".[cli,typed]"
 	@$(PACKAGES) >$@
 
+# Compiling all their modules would double the time, and the tests import a quarter of them.
 .venv/.installed: pyproject.toml .venv/.made
-	@$(SYSTEM) $(TELHA_ROCKSDB) ldb || true # only some tests need it, and they report its absence
 	@echo "telha-queue: installing runtime and test dependencies" >&2
-	@$(INSTALL) ".[test,test-examples]"
+	@$(INSTALL) ".[test,test-examples]" --no-compile
 	@$(PACKAGES) | tee .venv/.cli >$@
 
 .venv/.lint: .venv/.installed
@@ -64,10 +64,10 @@ build: compile .venv/.installed ## Set up .venv and compile the extensions in pl
 demo: compile .venv/.cli ## Ingest a folder of real files: make demo [DOCS=folder]
 	@$(PY) demo/ingest.py $(if $(DOCS),"$(DOCS)")
 
-# Dashboard tests need a browser. They are skipped if no Chromium package is available.
-.venv/.browser: .venv/.installed
-	@$(SYSTEM) $(TELHA_ROCKSDB) chromium-headless-shell || true
-	@touch $@
+# The programs that the quick suite uses. One that cannot be installed must not stop the others; its tests report it.
+.PHONY: quick-programs
+quick-programs: .venv/.made
+	@for name in ldb chromium-headless-shell postgresql promtool; do $(SYSTEM) $(TELHA_ROCKSDB) $$name || true; done
 
 # On macOS, the default temporary directory leaves too little of a socket's path, and only 256 files may be open.
 TEST_SETUP := $(if $(filter Darwin,$(shell uname -s)),export TMPDIR=/private/tmp; ulimit -Sn 4096;)
@@ -79,9 +79,8 @@ TEST_BUDGET_SECS := 240
 PARALLEL := --numprocesses=3 --dist=worksteal
 
 # With ARGS, every matching test runs, in one process, which starts faster and gives more detailed output.
-test: build .venv/.browser ## Run the quick test suite: make test [ARGS="tests/unit -k keys"]
-	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql || true # without it, the PostgreSQL tests are skipped
-	@$(SYSTEM) $(TELHA_ROCKSDB) promtool || true # likewise for the tests of the alert rules
+test: .venv/.made ## Run the quick test suite: make test [ARGS="tests/unit -k keys"]
+	@$(MAKE) --no-print-directory --jobs=3 build quick-programs
 	@$(TEST_SETUP) $(PY) -m pytest $(or $(ARGS),-m quick $(PARALLEL)); status=$$?; \
 	echo "telha-queue: the tests took $$((SECONDS / 60)) min $$((SECONDS % 60)) s" >&2; \
 	if $(if $(ARGS),false,[ $$SECONDS -gt $(TEST_BUDGET_SECS) ]); then \
@@ -105,8 +104,7 @@ test-recent: ## Run recently changed test files in full, and a share of the othe
 	@scripts/test-recent.sh $(ARGS)
 
 .PHONY: test-matrix
-test-matrix: .venv/.browser test-programs ## Run every test with the oldest dependencies, newest RocksDB and PostgreSQL (needs micromamba)
-	@$(SYSTEM) $(TELHA_ROCKSDB) promtool
+test-matrix: .venv/.installed quick-programs test-programs ## Run every test with the oldest dependencies, newest RocksDB and PostgreSQL (needs micromamba)
 	@PYTHON=$(PYTHON) scripts/test-versions.sh $(ARGS)
 	@$(if $(ARGS),,$(MAKE) --no-print-directory test-python test-django test-celery)
 
@@ -142,7 +140,7 @@ test-celery: build ## Run Celery's integration tests on both engines (8 minutes)
 torture: export TELHA_ROCKSDB := $(TELHA_ROCKSDB:auto=system)
 torture: build ## Run the torture tests (over 3 hours) and write their report: make torture [ARGS="--seed 3 --only kill"]
 	@$(SYSTEM) $(TELHA_ROCKSDB) clang libclang-rt-dev || true
-	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql pgbouncer patroni etcd iproute2 || true
+	@$(SYSTEM) $(TELHA_ROCKSDB) ldb postgresql pgbouncer patroni etcd iproute2 || true
 	@$(PY) -m tests.torture --jobs 2 --report tests/torture/results.md $(ARGS)
 
 # BullMQ pins a croniter that pgqueuer rejects. The benchmarks use no cron schedule, so either version works.
@@ -166,10 +164,11 @@ build/node-peers/node_modules/graphile-worker:
 	@$(INSTALL) ".[bench]"
 	@$(PACKAGES) >$@
 
-# pip writes the peers' bytecode. Without ours, PYTHONDONTWRITEBYTECODE would add compilation to our start-up times.
+# Otherwise PYTHONDONTWRITEBYTECODE would add compilation to the start-up times.
 .PHONY: bytecode
 bytecode: .venv/.made
 	@$(PY) -m compileall -q telha_queue bench
+	@$(PY) -m compileall -qq -j0 .venv/lib || true # some packages have files for other versions of Python
 
 # These targets share one recipe. Each lists its own prerequisites below, in the order in which they must run.
 BENCHMARKS := $(addprefix bench-,trees peers tasks batching features workflows output reaction postgres fleet web celery \

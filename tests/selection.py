@@ -24,6 +24,11 @@ def quick_for(values: Iterable[Any], *chosen: Any) -> list[Any]:
     return [pytest.param(each, marks=[pytest.mark.quick] if each in chosen else []) for each in values]
 
 
+def narrowed(values: Iterable[Any], *chosen: Any) -> list[Any]:
+    """Like `quick_for`, for a test that has the mark `quick` as a whole, as through its file."""
+    return [*(chosen if is_quick else values)]
+
+
 def is_in_shard(item: pytest.Item, number: int, count: int) -> bool:
     """Whether a case is in one of `count` shards of about equal size. The number wraps around."""
     return crc32(item.nodeid.encode()) % count == number % count

@@ -14,6 +14,7 @@ from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from tests.conftest import FAST_CONFIG
 from tests.polling import TIMEOUT_SECS, wait_until
+from tests.selection import quick_for
 
 MODULE = """
 import os
@@ -64,8 +65,9 @@ def check_worker(process, location: str | Path) -> str:
     return log
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("arguments", ["tasks:app", "tasks --processes 2 --concurrency 3 --preset fail-fast"])
+@pytest.mark.parametrize(
+    "arguments", quick_for(["tasks:app", "tasks --processes 2 --concurrency 3 --preset fail-fast"], "tasks:app")
+)
 def test_worker_uses_the_apps_queue(telha_process, path: Path, arguments: str) -> None:
     log = check_worker(telha_process("worker", *arguments.split()), "jobs")
     assert "TELHA_QUEUE_PATH does not apply" in log

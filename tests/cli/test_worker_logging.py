@@ -64,7 +64,7 @@ CASES = {  # the set-up, the command's arguments, the levels in the file, and th
 }
 
 
-@pytest.mark.parametrize("case", quick_for(CASES, "none", "basic", "named"))
+@pytest.mark.parametrize("case", quick_for(CASES, "none"))
 def test_command_writes_only_the_records_that_the_application_does_not_handle(telha_process, path, tmp_path, case):
     setup, arguments, in_file, on_stderr = CASES[case]
     (tmp_path / "tasks.py").write_text(MODULE.replace("SETUP", setup))

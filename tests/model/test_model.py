@@ -32,7 +32,7 @@ STEPS_PER_EXAMPLE = {
 
 
 @pytest.mark.timeout(300)
-@pytest.mark.parametrize("profile", quick_for(driver.PROFILES, "core", "full", "joins", "fair", "budgets"))
+@pytest.mark.parametrize("profile", quick_for(driver.PROFILES, "core", "full", "fair"))
 def test_engine_matches_reference(engines, profile):
     _, failure = driver.explore(engines, profile, SEED, EXAMPLES * STEPS_PER_EXAMPLE[profile] // engines.slowdown)
     assert failure is None, failure

@@ -49,7 +49,7 @@ def kill(path, run_and_kill):
     return run
 
 
-@pytest.mark.parametrize("durability", quick_for(["sync", "group", "os"], "sync", "group"))
+@pytest.mark.parametrize("durability", quick_for(["sync", "group", "os"], "group"))
 @pytest.mark.timeout(60 + 10 * CYCLES)
 def test_acknowledged_calls_survive_sigkill(path, kill, ldb, durability):
     rng = random.Random(f"{SEED} {durability}")

@@ -9,6 +9,7 @@ from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
 from telha_queue.workflows import retry_from
 from telha_queue.workflows.overlap import stored
+from tests.selection import narrowed
 from tests.workflows.asyncio_programs import Flaky
 from tests.workflows.harness import ACME, Calls, Run, finish, in_first_run_after, pass_turns
 
@@ -83,7 +84,7 @@ async def gathered(step):
 
 
 @pytest.mark.parametrize("call_read", [directly, in_a_task, gathered, asyncio.shield])
-@pytest.mark.parametrize("call_deposit", [directly, in_a_task, gathered, asyncio.shield])
+@pytest.mark.parametrize("call_deposit", narrowed([directly, in_a_task, gathered, asyncio.shield], in_a_task))
 def test_helper_task_does_not_hide_that_a_value_is_out_of_date(after_failure, clock, call_read, call_deposit):
     account, balances = Account(), []
 
@@ -573,8 +574,8 @@ class Barrier:
 
 
 @pytest.mark.parametrize("way", [name for name in vars(Barrier) if name.startswith("by_")])
-@pytest.mark.parametrize("slots", [2, 3])
-@pytest.mark.parametrize("waiter", ["creator", "helper task", "unread task", "sibling"])
+@pytest.mark.parametrize("slots", narrowed([2, 3], 2))
+@pytest.mark.parametrize("waiter", narrowed(["creator", "helper task", "unread task", "sibling"], "creator"))
 def test_step_that_has_waited_for_the_workers_stops_the_retry_before_any_step(way, slots, waiter, monkeypatch):
     monkeypatch.setattr(stored, "THREAD_STALL_SECS", 0.02)
     calls, counts, app = Calls(a=[Flaky()], b=[Flaky()]), [], App("unused")

@@ -29,6 +29,7 @@ from tests.contrib.celery.outcome_tasks import wait_and_end
 from tests.contrib.celery.support import CONTROL_SCOPE, SCOPE, Broker, client_app, run_worker, wait_until
 from tests.contrib.celery.tasks import echo
 from tests.postgres import servers
+from tests.selection import narrowed
 
 WAITING = "waiting until the queue is available"
 CALLS = {Queue: ("_commit", "enqueue", "cancel", "purge", "counts"), Data: ("get", "scan"), Location: ("open",)}
@@ -75,8 +76,8 @@ def as_worker(call, *args):
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("is_applied", [False, True])
-@pytest.mark.parametrize("has_room", [True, False])
+@pytest.mark.parametrize("is_applied", narrowed([False, True], True))
+@pytest.mark.parametrize("has_room", narrowed([True, False], True))
 def test_chord_starts_its_body_once_whichever_call_fails(jobs, fault, is_applied, has_room):
     fault.is_applied = is_applied
     for position in count():
