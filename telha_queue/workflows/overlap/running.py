@@ -258,7 +258,7 @@ class Running:
         self._branches.wake()
 
     def _has_halted_for(self, request: Request) -> bool:
-        """Whether a call's error is the outcome of the attempt. Unless it is recorded, any step resets the attempts."""
+        """Whether a call's error is the outcome of the attempt, and so is recorded even if the call is cancelled."""
         return request in self.final_errors and not self._replay.stores_events
 
     def _record_timeout(self, interruption: Interrupted, branch: Branch) -> None:
