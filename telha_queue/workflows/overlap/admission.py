@@ -49,8 +49,7 @@ class Admission:
         """
         use.admitted = {each for each in use.admitted if self._slots.is_alive(each) and use.holder_of(each) is each}
         if free := use.size - len(use.admitted):
-            others = (each for each in self._slots.holders(use) if each not in use.admitted)
-            candidates = [each for each in others if _is_admitted(each, outer)]
+            candidates = [each for each in self._held_back_by(use) if _is_admitted(each, outer)]
             candidates.sort(key=lambda each: (-each.calls_ended, each.last_step))
             use.admitted.update(candidates[:free])
 
@@ -60,7 +59,10 @@ class Admission:
 
     def held_back(self) -> list[Branch]:
         """Return the holders that are not admitted."""
-        return [each for use in self.surpluses for each in self._slots.holders(use) if each not in use.admitted]
+        return [each for use in self.surpluses for each in self._held_back_by(use)]
+
+    def _held_back_by(self, use: Use) -> list[Branch]:
+        return [each for each in self._slots.holders(use) if each not in use.admitted]
 
     def idle_holders(self, busy: list[Branch]) -> set[Branch]:
         """Return the holders whose slots have none of these branches."""
