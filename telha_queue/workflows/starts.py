@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable
 from contextlib import suppress
+from typing import cast
 from uuid import UUID
 
 from telha_queue.data import STEPS_FAMILY
@@ -21,7 +22,7 @@ from telha_queue.workflows.children import TaskSpec, child_key, new_generation, 
 from telha_queue.workflows.control import barrier
 from telha_queue.workflows.inputs import spec_digest, value_digest
 from telha_queue.workflows.layouts import spec_call
-from telha_queue.workflows.replay import POLL_SECS, InvalidStep, Replay
+from telha_queue.workflows.replay import InvalidStep, Replay
 from telha_queue.workflows.steps import Step, last_retry
 
 _ORIGINAL_ERROR = "; before the retry, it ended with: "
@@ -56,7 +57,7 @@ def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
         try:
             job_id = UUID(json.loads(step.value)) if step.value else _enqueue(replay, step, scope, spec).job_id
         except BacklogFull:
-            replay.suspend(step, POLL_SECS)
+            return cast("UUID", replay.await_room(step))
         except (IdempotencyConflict, UniqueConflict, JobNotFound) as error:
             failure = error
         else:

@@ -53,6 +53,12 @@ async def pass_turns_in_thread(count):
     await asyncio.to_thread(lambda: asyncio.run_coroutine_threadsafe(pass_turns(count), loop).result())
 
 
+async def in_task_group(*coroutines):
+    async with asyncio.TaskGroup() as group:
+        tasks = [*map(group.create_task, coroutines)]
+    return [each.result() for each in tasks]
+
+
 async def with_timeout(awaitable, secs):
     async with asyncio.timeout(secs):
         return await awaitable

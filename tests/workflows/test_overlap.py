@@ -19,7 +19,7 @@ from telha_queue.worker import JSON, Permanent, Worker, task
 from telha_queue.workflows import retry_from, run_workflow_async
 from telha_queue.workflows.status import read_status
 from tests.polling import TIMEOUT_SECS, wait_until
-from tests.workflows.harness import ACME, Calls, Run, child, in_first_run_after, workflow_task
+from tests.workflows.harness import ACME, Calls, Run, child, in_first_run_after, in_task_group, workflow_task
 
 
 class Tools(Calls):
@@ -39,12 +39,6 @@ class Tools(Calls):
 
     async def chain(self, flow, *names):
         return [await flow.step("call", self.call, name) for name in names]
-
-
-async def in_task_group(*coroutines):
-    async with asyncio.TaskGroup() as group:
-        tasks = [*map(group.create_task, coroutines)]
-    return [each.result() for each in tasks]
 
 
 together = pytest.mark.parametrize("together", [asyncio.gather, in_task_group], ids=["gather", "group"])

@@ -1,4 +1,4 @@
-"""A task does not time out because an error, a method or a stopping worker waits for the running steps of others."""
+"""A task does not time out because an error or a stopping worker waits for the running steps of others."""
 
 import asyncio
 import threading
@@ -17,6 +17,7 @@ from tests.workflows.harness import (
     Run,
     checked_after_a_sleep,
     finish,
+    in_task_group,
     pass_turns,
     racing_a_sleep,
     watched_by_a_sibling,
@@ -170,6 +171,92 @@ def test_timeout_does_not_count_the_wait_of_its_own_error(queue, expire, wrap):
     assert Run(queue, flow_function).result() == ["fallback", None, None]
 
 
+async def gather_earlier_tasks(hang, fail):
+    tasks = [*map(asyncio.create_task, (hang, fail))]
+    await with_timeout(asyncio.gather(*tasks), SECS)
+
+
+async def wait_for_each(hang, fail):
+    for task in [*map(asyncio.create_task, (fail, hang))]:
+        await asyncio.wait_for(task, SECS)
+
+
+async def await_later(hang, fail):
+    task = asyncio.create_task(hang)
+    async with asyncio.timeout(SECS):
+        await fail
+        await task
+
+
+async def wait_for_workers(hang, fail):
+    workers = [*map(asyncio.create_task, (hang, fail))]
+    await with_timeout(asyncio.Event().wait(), SECS)
+    await asyncio.gather(*workers)
+
+
+async def reschedule_for_each_task(hang, fail):
+    async with asyncio.timeout(None) as timeout, asyncio.TaskGroup() as group:
+        for each in hang, fail:
+            timeout.reschedule(asyncio.get_running_loop().time() + SECS)
+            group.create_task(each)
+
+
+async def cancel_later(hang, fail):
+    task = asyncio.create_task(hang)
+    asyncio.get_running_loop().call_later(SECS, task.cancel)
+    with suppress(Flaky):
+        await fail
+    raise TimeoutError
+
+
+@pytest.mark.parametrize(
+    "limit",
+    [
+        gather_earlier_tasks,
+        wait_for_each,
+        await_later,
+        wait_for_workers,
+        reschedule_for_each_task,
+        cancel_later,
+    ],
+)
+def test_timeout_ends_a_hung_step_of_its_own_tasks_while_an_error_waits(queue, expire, limit):
+    async def flow_function(flow):
+        async def hang():
+            await pass_turns(200)
+            expire()
+            await asyncio.Event().wait()
+
+        async def remembered(*arguments):
+            tasks.append(asyncio.current_task())
+            await flow.step(*arguments)
+
+        tasks = []
+        try:
+            await limit(remembered("hang", hang), remembered("fail", raise_flaky))
+        except TimeoutError:
+            return "late"
+        finally:
+            for task in {*tasks} - {asyncio.current_task()}:
+                task.cancel()
+
+    assert Run(queue, flow_function).result() == "late"
+
+
+def test_step_shows_the_error_whose_wait_a_timeout_has_ended(queue, expire):
+    async def flow_function(flow):
+        items = Items(flow, expire)
+        others = asyncio.gather(items.fetch(), items.slow(5 * SECS))
+        with suppress(TimeoutError):
+            await with_timeout(items.fail(), SECS)
+        await others
+        await flow.step("report", int)
+
+    (run := Run(queue, flow_function)).result()
+    errors = {step.name: step.error for step in run.steps if step.is_marker}
+    assert errors == {"fail": "cancelled after it had raised Flaky"}
+
+
 def test_timeout_goes_on_with_the_time_that_it_had_left(queue, expire):
     """Each step takes `SECS`, and so does the wait of the error."""
     calls = Calls()
@@ -222,20 +309,6 @@ def test_step_can_wait_for_the_timer_of_another_task_after_a_failure(queue, expi
         return await outcomes_of(items.fetch(), items.fail(), flow.step("publish", is_sent.wait), flush())
 
     assert Run(queue, flow_function).result() == [None, "Flaky", True, None]
-
-
-@pytest.mark.parametrize("wrap", TIMEOUTS)
-def test_timeout_does_not_count_the_wait_of_start_for_a_slow_step(queue, expire, wrap):
-    async def flow_function(flow):
-        async def start():
-            await items.fetch()
-            await flow.start("child", JobSpec("child"))
-            return "started"
-
-        items = Items(flow, expire)
-        return await outcomes_of(wrap(start(), SECS), items.slow())
-
-    assert Run(queue, flow_function).result() == ["started", None]
 
 
 @pytest.mark.parametrize("make_lock", [asyncio.Lock, asyncio.Semaphore, asyncio.Condition])
@@ -360,13 +433,7 @@ def test_transient_error_uses_an_attempt_although_a_timeout_cancels_its_call(que
     assert (record.state, calls) == (JobState.DEAD, [*"aaa"])
 
 
-async def in_group(*coroutines):
-    async with asyncio.TaskGroup() as group:
-        for each in coroutines:
-            group.create_task(each)
-
-
-@pytest.mark.parametrize("together", [asyncio.gather, in_group])
+@pytest.mark.parametrize("together", [asyncio.gather, in_task_group])
 def test_step_that_began_while_an_error_waited_does_not_reset_the_attempts(queue, clock, together):
     calls = Calls(a=[Flaky() for _ in range(10)])
 

@@ -17,7 +17,7 @@ from telha_queue.workflows.overlap.branches import Branches
 from telha_queue.workflows.overlap.calls import Branch, Event, Interrupted, Request, running_call
 from telha_queue.workflows.overlap.equal_calls import equal_calls
 from telha_queue.workflows.overlap.hooks import BranchTask
-from telha_queue.workflows.overlap.replay import OverlappingReplay
+from telha_queue.workflows.overlap.replay import TAKEN_BACK, OverlappingReplay
 from telha_queue.workflows.overlap.storing import Storing
 from telha_queue.workflows.overlap.stretch import ONE_AT_A_TIME
 from telha_queue.workflows.overlap.waiting import Waiting
@@ -343,8 +343,16 @@ class Running:
 
     # The other methods of the flow
 
+    def runnable_methods(self, requests: Sequence[Request]) -> list[Request]:
+        """They wait for the running functions. A pending timer would count that delay, so an enqueue then does not."""
+        if not self.functions:
+            return [each for each in requests if each.call.digest is None]
+        enqueues = [each for each in requests if each.call.may_overlap]
+        may_run = enqueues and self._waiting.has_timers and not self.is_draining and self._replay.open_step is None
+        return enqueues if may_run else []
+
     async def run_method(self, requests: Sequence[Request]) -> None:
-        """Run one of these calls, now that no function is running."""
+        """Run one of the calls that `runnable_methods` has returned."""
         replay, open_step = self._replay, self._replay.open_step
         if len(waits := [each.call.name for each in requests if each.call.may_wait]) > 1:
             replay.halt(InvalidStep(f"{waits[1]!r} cannot wait while {waits[0]!r} does; {ONE_AT_A_TIME}"))
@@ -358,11 +366,12 @@ class Running:
         replay = self._replay
         replay.caller, replay.assigned = request.call, step
         try:
-            value = await self.submit(partial(request.context.run, request.call.run))
+            value = await self.submit(partial(request.context.run, replay.run_method, request.call))
         except Exception as error:  # noqa: BLE001  # the caller raises it
             self._waiting.deliver(request, None, error)
         else:
-            self._waiting.deliver(request, value)
+            if value is not TAKEN_BACK:
+                self._waiting.deliver(request, value)
         finally:
             replay.is_lingering, replay.assigned = False, None
 

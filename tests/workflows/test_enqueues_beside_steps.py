@@ -1,0 +1,178 @@
+"""While a timer is pending, `start` and `defer` do not wait for the running steps, and do not disturb them."""
+
+import asyncio
+from contextlib import suppress
+
+import pytest
+
+from telha_queue import App, Item, JobSpec, JobState
+from telha_queue.errors import IdempotencyConflict
+from telha_queue.testing import run_due
+from telha_queue.worker import task
+from telha_queue.workflows.status import read_status
+from tests.output_events import surviving
+from tests.workflows.harness import (
+    ACME,
+    SECS,
+    Calls,
+    Run,
+    checked_after_a_sleep,
+    finish,
+    pass_turns,
+    racing_a_sleep,
+    watched_by_a_sibling,
+    with_anyio,
+    with_timeout,
+)
+
+pytestmark = pytest.mark.quick
+
+MAIL = JobSpec("mail")
+
+
+async def beside(flow, function, foreground):
+    """Await `foreground()` while a step runs, which is given an event that is set afterwards."""
+    has_begun, has_ended = asyncio.Event(), asyncio.Event()
+
+    async def slow():
+        has_begun.set()
+        await function(has_ended)
+
+    background = asyncio.create_task(flow.step("slow", slow))
+    await flow.step("first", has_begun.wait)
+    try:
+        return await foreground()
+    finally:
+        has_ended.set()
+        await background
+
+
+@pytest.mark.parametrize("method", ["start", "defer"])
+@pytest.mark.parametrize(
+    "wrap", [with_timeout, asyncio.wait_for, with_anyio, watched_by_a_sibling, racing_a_sleep, checked_after_a_sleep]
+)
+def test_job_is_enqueued_once_while_a_step_runs(queue, clock, method, wrap):
+    ids = []
+
+    async def flow_function(flow):
+        ids.append(await beside(flow, asyncio.Event.wait, lambda: wrap(getattr(flow, method)("mail", MAIL), SECS)))
+        await flow.sleep("pause", 1)
+
+    assert finish(run := Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert [step.name for step in run.steps] == ["first", "mail", "slow", "pause"]
+    assert ids == [job.job_id for job in queue.list(ACME, kinds="mail")] * 2
+
+
+def test_start_waits_for_the_running_steps_if_no_timer_is_pending(queue):
+    async def flow_function(flow):
+        await beside(flow, lambda _: pass_turns(2000), lambda: flow.start("mail", MAIL))
+
+    (run := Run(queue, flow_function)).result()
+    assert [step.name for step in run.steps] == ["first", "slow", "mail"]
+
+
+def test_start_does_not_run_after_a_transient_error(queue):
+    async def flow_function(flow):
+        async def fail():
+            raise ConnectionError
+
+        async def start():
+            await flow.step("fetch", pass_turns, 50)
+            await with_timeout(flow.start("mail", MAIL), SECS)
+
+        await asyncio.gather(flow.step("fail", fail), flow.step("slow", pass_turns, 2000), start())
+
+    assert "ConnectionError" in Run(queue, flow_function).run().last_error
+    assert not queue.list(ACME, kinds="mail")
+
+
+def test_deadline_interrupts_a_hung_step_whose_siblings_start_jobs(queue, expire):
+    async def flow_function(flow):
+        waits = [pass_turns(10), asyncio.Event().wait()]
+        pending = {asyncio.create_task(flow.step("work", lambda at: waits[at], at)) for at in range(2)}
+        with suppress(TimeoutError):
+            async with asyncio.timeout(SECS):
+                while pending:
+                    _, pending = await asyncio.wait(pending, return_when=asyncio.FIRST_COMPLETED)
+                    await flow.start("mail", MAIL)
+                    expire()
+        return [each.cancel() for each in pending]
+
+    assert (Run(queue, flow_function).result(), len(queue.list(ACME, kinds="mail"))) == ([True], 1)
+
+
+@pytest.mark.parametrize("method", ["start", "defer"])
+def test_full_backlog_suspends_the_workflow_once_the_running_steps_are_stored(queue, clock, method):
+    calls = Calls()
+
+    async def flow_function(flow):
+        async def slow(_):
+            await is_enqueuing.wait()
+            await pass_turns(5000)
+            calls("slow")
+
+        async def enqueue():
+            await asyncio.sleep(0.001)  # sleep: an event, which the enqueue would store
+            is_enqueuing.set()
+            await with_timeout(getattr(flow, method)("mail", MAIL), SECS)
+
+        is_enqueuing = asyncio.Event()
+        await beside(flow, slow, enqueue)
+
+    queue.set_limit("few", kinds="mail", waiting=1)
+    queue.enqueue(ACME, "mail")
+    run = Run(queue, flow_function)
+    assert read_status(queue, run.run()).activity == "waits for room in the backlog"
+    assert [(step.name, len(step.events)) for step in run.steps] == [("first", 0), ("slow", 1), ("mail", 0)]
+    run_due(queue, [task("mail")(id)])
+    clock.advance(10)
+    assert (run.run().state, calls, len(queue.list(ACME, kinds="mail"))) == (JobState.COMPLETED, ["slow"], 2)
+
+
+def test_conflict_is_raised_and_replayed(queue, clock):
+    async def flow_function(flow):
+        async def start():
+            with pytest.raises(IdempotencyConflict):
+                await with_timeout(flow.start("mail", JobSpec("other", idempotency_key="taken")), SECS)
+            await with_timeout(flow.start("mail", MAIL), SECS)
+
+        await beside(flow, asyncio.Event.wait, start)
+        await flow.sleep("pause", 1)
+
+    queue.enqueue(ACME, "holder", idempotency_key="taken")
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert len(queue.list(ACME, kinds="mail")) == 1
+
+
+@pytest.mark.parametrize("saves", [False, True])
+def test_running_step_keeps_its_live_output_and_its_checkpoint(saves):
+    app, found = App("unused"), []
+
+    @app.workflow(output=str)
+    async def report(flow) -> None:
+        async def write():
+            found.append(flow.job.durable_continuation)
+            if not found[-1]:
+                flow.job.emit("before")
+            has_begun.set()
+            await has_started.wait()
+            if saves and len(found) == 1:
+                flow.job.checkpoint(b"saved")
+            flow.job.emit("after")
+            if len(found) == 1:
+                raise ConnectionError
+
+        has_begun, has_started = asyncio.Event(), asyncio.Event()
+        flow.job.emit("title")
+        writing = asyncio.create_task(flow.step("write", write))
+        if not found:
+            await has_begun.wait()
+        await with_timeout(flow.start("mail", MAIL), SECS)
+        has_started.set()
+        await writing
+
+    with app.testing():
+        (handle := report.enqueue()).result(86_400)
+        items = surviving(handle.output())
+    assert found == [None, b"saved" if saves else None]
+    assert [each.value if isinstance(each, Item) else each for each in items] == ["title", "before", "after"]
