@@ -42,7 +42,7 @@ STAMPS := $(addprefix .venv/.,made cli installed lint peers bench docs wheels)
 	@$(INSTALL) ".[cli,typed]"
 	@$(PACKAGES) >$@
 
-# Compiling all their modules would double the time, and the tests import a quarter of them.
+# Skip bytecode compilation: it doubles the installation time, and the tests import only a quarter of the modules.
 .venv/.installed: pyproject.toml .venv/.made
 	@echo "telha-queue: installing runtime and test dependencies" >&2
 	@$(INSTALL) ".[test,test-examples]" --no-compile
@@ -105,6 +105,7 @@ test-recent: ## Run recently changed test files in full, and a share of the othe
 
 .PHONY: test-matrix
 test-matrix: .venv/.installed quick-programs test-programs ## Run every test with the oldest dependencies, newest RocksDB and PostgreSQL (needs micromamba)
+	@$(SYSTEM) $(TELHA_ROCKSDB) promtool
 	@PYTHON=$(PYTHON) scripts/test-versions.sh $(ARGS)
 	@$(if $(ARGS),,$(MAKE) --no-print-directory test-python test-django test-celery)
 

@@ -9,7 +9,6 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable
 from contextlib import suppress
-from typing import cast
 from uuid import UUID
 
 from telha_queue.data import STEPS_FAMILY
@@ -57,13 +56,17 @@ def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
         try:
             job_id = UUID(json.loads(step.value)) if step.value else _enqueue(replay, step, scope, spec).job_id
         except BacklogFull:
-            return cast("UUID", replay.await_room(step))
+            failure = None
         except (IdempotencyConflict, UniqueConflict, JobNotFound) as error:
             failure = error
         else:
             if step.ended_at is None:
                 replay.end(step, value=json.dumps(str(job_id)).encode())
             return job_id
+    if failure is None:
+        if step_type == "defer":  # this run may repeat the call
+            replay.defer_counts[name, step.input] -= 1
+        replay.await_room(step)
     replay.fail(step, failure)
     try:
         raise failure

@@ -1,14 +1,15 @@
 """While a timer is pending, `start` and `defer` do not wait for the running steps, and do not disturb them."""
 
 import asyncio
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 
 import pytest
 
 from telha_queue import App, Item, JobSpec, JobState
-from telha_queue.errors import IdempotencyConflict
+from telha_queue.errors import IdempotencyConflict, StorageError
 from telha_queue.testing import run_due
 from telha_queue.worker import task
+from telha_queue.workflows.replay import Replay
 from telha_queue.workflows.status import read_status
 from tests.output_events import surviving
 from tests.workflows.harness import (
@@ -17,12 +18,14 @@ from tests.workflows.harness import (
     Calls,
     Run,
     checked_after_a_sleep,
+    child,
     finish,
     pass_turns,
     racing_a_sleep,
     watched_by_a_sibling,
     with_anyio,
     with_timeout,
+    workflow_task,
 )
 
 pytestmark = pytest.mark.quick
@@ -129,6 +132,83 @@ def test_full_backlog_suspends_the_workflow_once_the_running_steps_are_stored(qu
     assert (run.run().state, calls, len(queue.list(ACME, kinds="mail"))) == (JobState.COMPLETED, ["slow"], 2)
 
 
+@pytest.fixture(params=["lost write", "lost reply", "lost second write"])
+def outage(request, monkeypatch):
+    """Make the first call of the step "mail" fail."""
+    errors, writing, end = [StorageError("the connection was lost")], Replay.writing, Replay.end
+
+    def fail_if(fault):
+        if fault == request.param and errors:
+            raise errors.pop()
+
+    @contextmanager
+    def failing_writing(replay, **options):
+        fail_if("lost write")
+        with writing(replay, **options) as tx:
+            yield tx
+        fail_if("lost reply")
+
+    def failing_end(replay, *arguments, **fields):
+        fail_if("lost second write")
+        return end(replay, *arguments, **fields)
+
+    monkeypatch.setattr(Replay, "writing", failing_writing)
+    monkeypatch.setattr(Replay, "end", failing_end)
+
+
+@pytest.mark.parametrize("method", ["start", "defer"])
+@pytest.mark.parametrize("is_slow_stored", [True, False])
+@pytest.mark.usefixtures("outage")
+def test_outage_repeats_neither_the_job_nor_a_step_and_keeps_the_order(queue, clock, method, is_slow_stored):
+    calls, orders = Calls(slow=[] if is_slow_stored else [ConnectionError()]), []
+
+    async def flow_function(flow):
+        async def slow():
+            await pass_turns(5000)
+            calls("slow")
+
+        async def noted(name, awaitable):
+            await awaitable
+            orders[-1].append(name)
+
+        orders.append([])
+        async with asyncio.timeout(3600):
+            await asyncio.sleep(0.001 if len(orders) == 1 else 3000)  # sleep: a replay must find this event stored
+            await asyncio.gather(
+                noted("slow", flow.step("slow", slow)), noted("mail", getattr(flow, method)("mail", MAIL))
+            )
+        await flow.sleep("pause", 1)
+
+    run = Run(queue, flow_function)
+    assert "the connection was lost" in run.run().last_error
+    if not is_slow_stored and not any(step.events for step in run.steps):
+        orders.clear()  # nothing was stored, so the retry sleeps again
+    assert finish(run, clock).state is JobState.COMPLETED
+    assert (len(queue.list(ACME, kinds="mail")), len(calls)) == (1, 1 if is_slow_stored else 2)
+    assert orders[-1] == orders[-2]
+
+
+@pytest.mark.parametrize("call", ["start", "restart"])
+def test_timeout_is_paused_while_a_call_does_wait_for_the_step_of_another_task(queue, expire, call):
+    has_waited = []
+
+    async def flow_function(flow):
+        async def slow():
+            await pass_turns(5000)
+            expire()
+            await pass_turns(100)
+            has_waited.append(True)
+
+        if not has_waited:
+            waiting = flow.start("mail", MAIL) if call == "start" else flow.restart(child(workflow_task(flow_function)))
+            await asyncio.gather(flow.step("slow", slow), with_timeout(waiting, SECS))
+
+    queue.set_limit("none", kinds="mail", waiting=1)
+    queue.enqueue(ACME, "mail")
+    record = Run(queue, flow_function).run()
+    assert (record.state, record.last_error) == (JobState.PENDING if call == "start" else JobState.COMPLETED, None)
+
+
 def test_conflict_is_raised_and_replayed(queue, clock):
     async def flow_function(flow):
         async def start():
@@ -170,9 +250,10 @@ def test_running_step_keeps_its_live_output_and_its_checkpoint(saves):
         await with_timeout(flow.start("mail", MAIL), SECS)
         has_started.set()
         await writing
+        found.append(await flow.step("next", lambda: flow.job.durable_continuation))
 
     with app.testing():
         (handle := report.enqueue()).result(86_400)
         items = surviving(handle.output())
-    assert found == [None, b"saved" if saves else None]
+    assert found == [None, b"saved" if saves else None, None]
     assert [each.value if isinstance(each, Item) else each for each in items] == ["title", "before", "after"]

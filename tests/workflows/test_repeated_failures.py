@@ -55,7 +55,7 @@ def test_step_beside_a_poller_gets_max_attempts_and_as_many_after_a_retry(classe
     with app.testing():
         handle = watch.enqueue()
         for rounds in 1, 2:
-            with pytest.raises(JobFailed, match="a failed step has reached max_attempts"):
+            with pytest.raises(JobFailed, match="step 'fail' has reached max_attempts"):
                 handle.result(86_400)
             assert attempts == [1, 2, 3, 4] * rounds
             handle.retry()
@@ -74,6 +74,53 @@ def test_step_without_a_poller_runs_out_of_attempts_as_a_task_does(queue, clock)
 
     record = finish(Run(queue, flow_function, max_attempts=3), clock)
     assert (record.dead_reason, record.attempts, calls.count("a")) == ("attempts", 3, 3)
+
+
+def test_batch_of_failures_runs_out_of_attempts_as_a_task_does(queue, clock):
+    calls = Calls(a=[Flaky() for _ in range(9)], b=[Flaky() for _ in range(9)])
+
+    async def flow_function(flow):
+        async def fetch(item):
+            async with lock:
+                await flow.step("fetch", calls, item)
+
+        lock = asyncio.Lock()
+        raise (await asyncio.gather(fetch("a"), fetch("b"), return_exceptions=True))[0]
+
+    record = finish(Run(queue, flow_function, max_attempts=3), clock)
+    assert (record.dead_reason, calls) == ("attempts", [*"ababab"])
+
+
+def test_other_failure_is_retried_after_a_step_has_caught_its_last_error(queue, clock):
+    calls = Calls(a=[ConnectionError(), ConnectionError()], b=[Flaky()])
+
+    async def flow_function(flow):
+        async def fetch(item):
+            async with lock:
+                with suppress(ConnectionError):
+                    await flow.step("fetch", calls, item)
+
+        lock = asyncio.Lock()
+        await asyncio.gather(*map(fetch, "acb"))
+
+    assert (finish(Run(queue, flow_function, max_attempts=2), clock).state, calls) == (JobState.COMPLETED, [*"aacbb"])
+
+
+def test_step_beside_one_that_may_have_crashed_the_worker_does_not_reset_the_attempts(queue, clock):
+    async def flow_function(flow):
+        async def quick():
+            await flow.step("quick", int)
+            attempts.append(flow.job.attempt)
+            has_ended.set()
+
+        has_ended, attempts = asyncio.Event(), []
+        await asyncio.gather(quick(), flow.step("large", has_ended.wait))
+        return [*attempts, flow.job.attempt]
+
+    run = Run(queue, flow_function)
+    crash(queue, "flow")
+    finish(run, clock)
+    assert run.result() == [2, 1]
 
 
 def test_workflow_may_release_itself_after_the_last_attempt_of_a_step(queue, clock):

@@ -1,13 +1,14 @@
 """Keeps a branch that goes on storing steps from giving a failed step or timeout unlimited attempts.
 
-**The rule.** The steps of a stretch reset the job's attempts only once the last run's failure cannot end this run.
+In a retry, the steps of a stretch reset the job's attempts only once the *first round* is over. That consists of the
+step or timeout that has failed, and of the steps that are in progress when the first one ends, because any of those may
+have crashed the worker.
 
-The *first round* must be over. It consists of the step or timeout that has failed, and of the steps that began with
-this run's first one, because one of those may have crashed the worker.
+If the step fails again, its error may end this run too, so the reset also waits until that error is handled. A batch
+may take long to do that, and its other steps must not run out of attempts meanwhile:
 
-If the step has failed again, its error must also be handled. A batch may do that only at its end, and must not run out
-of attempts meanwhile. So a step that needs a retry resets them in any case, and nothing waits for the error of a last
-attempt. If that error does end the run, the workflow is dead.
+- If one of them fails with an error that is retried, it resets the attempts first.
+- After the step's last attempt, the reset does not wait. If that error then ends the run, the workflow is dead.
 """
 
 from __future__ import annotations
@@ -65,15 +66,16 @@ class Attempts:
         return self._first_round == set() and (failed is None or not failed.timeout)
 
     @property
-    def awaits_error(self) -> bool:
-        """Whether the step has failed again, and the workflow has not handled that."""
-        return self._error is not None and self._raised.has(self._error)
+    def awaits_only_error(self) -> bool:
+        """Whether the first round is over, but the step has failed again, and the workflow has not handled that."""
+        return self._error is not None and self._raised.has(self._error) and self.is_first_round_over
 
     def refuse_retry(self, ending: Exception) -> None:
         """Raise Permanent if a retry would repeat the step after its last attempt, because others have reset them."""
-        if self._final_error is None or self._job.is_last_attempt:
+        if (failed := self._history.failed) is None or self._final_error is None or self._job.is_last_attempt:
             return
         outcome = classify_exception(ending, self._job._task.limits.rules)
         is_repeated = any(error is self._final_error for error, _ in self._raised.to_repeat(ending))
         if is_repeated and isinstance(outcome, Failed) and outcome.retryable:
-            raise Permanent(f"{summarize(ending)}; a failed step has reached max_attempts") from ending
+            problem = f"step {failed.name!r} has reached max_attempts; retry the job once its cause is fixed"
+            raise Permanent(f"{summarize(ending)}; {problem}") from ending

@@ -1,8 +1,8 @@
 """Keeps a task from timing out because the run itself delays it.
 
-A task is *delayed* if its step's error has to wait for the running steps of others, or if its next call may not begin
-yet. While any is, so is each task that waits for a lock. A timeout is paused while it is around a delayed task, unless
-it is also around a step in progress, which it may have to interrupt. See `Branches.around`.
+A task is *delayed* if its step's error or its next call has to wait for the running steps of others. While any is, so
+is each task that waits for a lock. A timeout is paused while it is around a delayed task, unless it is also around a
+step in progress, which it may have to interrupt. See `Branches.around`.
 
 All other timers go on, because a running step may depend on them, except those that `slot_timers` chooses.
 """
@@ -58,8 +58,9 @@ class Pauses:
         running = self._running
         if not running.functions:
             return []
+        is_draining = running.is_draining
         # A method such as `wait` takes time in any case, and a timeout may be what ends it.
-        calls = (each for each in requests if not each.call.may_wait) if running.is_draining else ()
+        calls = (each for each in requests if not each.call.may_wait and (is_draining or each.call.digest is None))
         if delayed := [each.branch for each in (*running.failed, *calls)]:
             delayed += (each.branch for each in self._branches.tasks.values() if each.branch.is_acquiring)
         return delayed

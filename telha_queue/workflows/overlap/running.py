@@ -17,7 +17,7 @@ from telha_queue.workflows.overlap.branches import Branches
 from telha_queue.workflows.overlap.calls import Branch, Event, Interrupted, Request, running_call
 from telha_queue.workflows.overlap.equal_calls import equal_calls
 from telha_queue.workflows.overlap.hooks import BranchTask
-from telha_queue.workflows.overlap.replay import TAKEN_BACK, OverlappingReplay
+from telha_queue.workflows.overlap.replay import OverlappingReplay, Postponed
 from telha_queue.workflows.overlap.storing import Storing
 from telha_queue.workflows.overlap.stretch import ONE_AT_A_TIME
 from telha_queue.workflows.overlap.waiting import Waiting
@@ -344,7 +344,11 @@ class Running:
     # The other methods of the flow
 
     def runnable_methods(self, requests: Sequence[Request]) -> list[Request]:
-        """They wait for the running functions. A pending timer would count that delay, so an enqueue then does not."""
+        """Return the calls other than `step` that may run now.
+
+        They wait for the running functions. A pending timer would count that delay, so an enqueue then does not wait,
+        unless another step needs the job's one open row.
+        """
         if not self.functions:
             return [each for each in requests if each.call.digest is None]
         enqueues = [each for each in requests if each.call.may_overlap]
@@ -366,12 +370,13 @@ class Running:
         replay = self._replay
         replay.caller, replay.assigned = request.call, step
         try:
-            value = await self.submit(partial(request.context.run, replay.run_method, request.call))
+            value = await self.submit(partial(request.context.run, replay.call_method, request.call))
+        except Postponed:
+            request.call.may_overlap = False
         except Exception as error:  # noqa: BLE001  # the caller raises it
             self._waiting.deliver(request, None, error)
         else:
-            if value is not TAKEN_BACK:
-                self._waiting.deliver(request, value)
+            self._waiting.deliver(request, value)
         finally:
             replay.is_lingering, replay.assigned = False, None
 

@@ -23,7 +23,7 @@ _UNORDERED = (
     "declare the workflow with unordered_branches=True"
 )
 _UNORDERED_RETRY = ". If the order of the steps does not matter, declare the workflow with unordered_branches=True"
-ONE_AT_A_TIME = "only flow.step may overlap, so wait in one branch at a time, or make each branch a child workflow"
+ONE_AT_A_TIME = "waits cannot overlap, so wait in one branch at a time, or make each branch a child workflow"
 BEFORE_GAP = "asyncio events before a retry"
 """The name of a marker that has replaced a failed step, and has the events that came before that step."""
 WITHDRAWN = "asyncio timeouts to retry"
@@ -63,6 +63,11 @@ class StretchReplay(Replay):
     def history(self) -> History:
         """The stored steps."""
         return self._history
+
+    @property
+    def _marks_output(self) -> bool:
+        """False during an enqueue beside running functions, which makes no output final."""
+        return self._output is self._shared
 
     @property
     def is_replaying(self) -> bool:
