@@ -54,7 +54,7 @@ class RunOutput(Protocol):
     def finalize(self, position: int) -> list[tuple[bytes, bytes]]: ...
 
 
-class NoOutput:
+class _NoOutput:
     """Takes the place of the `OutputWriter` in a workflow that declares no output."""
 
     is_at_checkpoint = False
@@ -77,4 +77,4 @@ class NoOutput:
 
 def output_of(job: Job) -> RunOutput:
     """Return the job's writer, or one that does nothing."""
-    return job._output if isinstance(job._output, OutputWriter) else NoOutput()
+    return job._output if isinstance(job._output, OutputWriter) else _NoOutput()

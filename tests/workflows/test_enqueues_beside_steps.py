@@ -5,7 +5,7 @@ from contextlib import contextmanager, suppress
 
 import pytest
 
-from telha_queue import App, Item, JobSpec, JobState
+from telha_queue import App, JobSpec, JobState
 from telha_queue.errors import IdempotencyConflict, StorageError
 from telha_queue.testing import run_due
 from telha_queue.worker import task
@@ -224,36 +224,82 @@ def test_conflict_is_raised_and_replayed(queue, clock):
     assert len(queue.list(ACME, kinds="mail")) == 1
 
 
-@pytest.mark.parametrize("saves", [False, True])
-def test_running_step_keeps_its_live_output_and_its_checkpoint(saves):
-    app, found = App("unused"), []
+@pytest.mark.parametrize("is_saved_first", [False, True])
+def test_running_step_keeps_its_checkpoint(queue, clock, is_saved_first):
+    found = []
 
-    @app.workflow(output=str)
-    async def report(flow) -> None:
-        async def write():
+    async def flow_function(flow):
+        async def load():
             found.append(flow.job.durable_continuation)
-            if not found[-1]:
-                flow.job.emit("before")
-            has_begun.set()
-            await has_started.wait()
-            if saves and len(found) == 1:
-                flow.job.checkpoint(b"saved")
-            flow.job.emit("after")
             if len(found) == 1:
+                if is_saved_first:
+                    flow.job.checkpoint(b"first")
+                has_begun.set()
+                await has_started.wait()
+                found.append(flow.job.durable_continuation)
+                flow.job.checkpoint(b"second")
                 raise ConnectionError
 
         has_begun, has_started = asyncio.Event(), asyncio.Event()
-        flow.job.emit("title")
-        writing = asyncio.create_task(flow.step("write", write))
+        loading = asyncio.create_task(flow.step("load", load))
         if not found:
             await has_begun.wait()
         await with_timeout(flow.start("mail", MAIL), SECS)
         has_started.set()
-        await writing
+        await loading
         found.append(await flow.step("next", lambda: flow.job.durable_continuation))
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert found[2:] == [b"second", None]
+
+
+@pytest.mark.parametrize("is_saved_first", [False, True])
+def test_output_beside_a_step_with_a_checkpoint_is_neither_lost_nor_repeated(is_saved_first):
+    app, calls = App("unused"), Calls(write=[ConnectionError()], next=[ConnectionError()])
+
+    @app.workflow(output=str)
+    async def report(flow) -> None:
+        async def write():
+            if not calls:
+                flow.job.emit("text")
+                await pass_turns(0 if is_saved_first else 2000)
+                flow.job.checkpoint(b"saved")
+                has_begun.set()
+                await pass_turns(2000)
+            calls("write")
+
+        has_begun = asyncio.Event()
+        writing = asyncio.create_task(flow.step("write", write))
+        if is_saved_first:
+            await asyncio.wait([writing, asyncio.create_task(has_begun.wait())], return_when=asyncio.FIRST_COMPLETED)
+            has_begun.set()
+        flow.job.emit("before")
+        await with_timeout(flow.start("mail", MAIL), SECS)
+        flow.job.emit("after")
+        await writing
+        await flow.step("next", calls, "next")
 
     with app.testing():
         (handle := report.enqueue()).result(86_400)
-        items = surviving(handle.output())
-    assert found == [None, b"saved" if saves else None, None]
-    assert [each.value if isinstance(each, Item) else each for each in items] == ["title", "before", "after"]
+        assert sorted(surviving(handle.output())) == ["after", "before", "text"]
+
+
+def test_conflict_before_a_crash_does_not_overwrite_a_later_step(queue, clock):
+    crashes = [SystemExit()]  # like a crash, it stores nothing more
+
+    async def flow_function(flow):
+        async def start():
+            with suppress(IdempotencyConflict):
+                await with_timeout(flow.start("mail", JobSpec("other", idempotency_key="taken")), SECS)
+            if crashes:
+                raise crashes.pop()
+
+        slow = asyncio.create_task(flow.step("slow", pass_turns, 5000))
+        await pass_turns(100)
+        await start()
+        await slow
+        await flow.step("next", int)
+
+    queue.enqueue(ACME, "holder", idempotency_key="taken")
+    assert finish(run := Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert [step.name for step in run.steps] == ["mail", "slow", "next"]

@@ -91,6 +91,20 @@ def test_batch_of_failures_runs_out_of_attempts_as_a_task_does(queue, clock):
     assert (record.dead_reason, calls) == ("attempts", [*"ababab"])
 
 
+def test_item_whose_errors_alternate_does_not_give_a_batch_more_attempts(queue, clock):
+    calls = Calls(a=[Flaky() for _ in range(9)], b=[ConnectionError(), Flaky()] * 9)
+
+    async def flow_function(flow):
+        async def fetch(item):
+            async with lock:
+                await flow.step("fetch", calls, item)
+
+        lock = asyncio.Lock()
+        raise (await asyncio.gather(fetch("a"), fetch("b"), return_exceptions=True))[0]
+
+    assert (finish(Run(queue, flow_function, max_attempts=4), clock).state, calls.count("b")) == (JobState.DEAD, 4)
+
+
 def test_other_failure_is_retried_after_a_step_has_caught_its_last_error(queue, clock):
     calls = Calls(a=[ConnectionError(), ConnectionError()], b=[Flaky()])
 

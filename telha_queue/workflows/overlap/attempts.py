@@ -7,7 +7,7 @@ have crashed the worker.
 If the step fails again, its error may end this run too, so the reset also waits until that error is handled. A batch
 may take long to do that, and its other steps must not run out of attempts meanwhile:
 
-- If one of them fails with an error that is retried, it resets the attempts first.
+- If one of them fails with an error that is retried, a reset that is waiting happens first.
 - After the step's last attempt, the reset does not wait. If that error then ends the run, the workflow is dead.
 """
 
@@ -36,6 +36,8 @@ class Attempts:
         """The new error of the failed step, if that has attempts left."""
         self._final_error: Exception | None = None
         """The error of its last attempt."""
+        self.is_reset_postponed = False
+        """Whether a step would have reset the attempts, had that new error been handled."""
 
     def on_ended(self, step: Step, error: Exception | None, begun: set[FlowCall]) -> None:
         """Record the outcome of an overlapping step, given the calls whose steps have begun beside it."""
@@ -65,10 +67,12 @@ class Attempts:
         failed = self._history.failed
         return self._first_round == set() and (failed is None or not failed.timeout)
 
-    @property
-    def awaits_only_error(self) -> bool:
-        """Whether the first round is over, but the step has failed again, and the workflow has not handled that."""
-        return self._error is not None and self._raised.has(self._error) and self.is_first_round_over
+    def allow_reset(self) -> bool:
+        """Record that the workflow has made progress, and return whether that resets the attempts now."""
+        if not self.is_first_round_over:
+            return False
+        self.is_reset_postponed = self._error is not None and self._raised.has(self._error)
+        return not self.is_reset_postponed
 
     def refuse_retry(self, ending: Exception) -> None:
         """Raise Permanent if a retry would repeat the step after its last attempt, because others have reset them."""

@@ -107,7 +107,7 @@ class RecordingReplay(StretchReplay):
     def _encode(self, step: Step, **fields: Any) -> tuple[Step, bytes]:
         if (self.is_in_stretch or step.overlaps) and step.type != "restart":
             fields.update(overlaps=True, excludes_0_2=True)
-            if self._shared is not None and self._marks_output and step.exception is None:
+            if self._shared is not None and step.exception is None:
                 fields["emitted"] = step.emitted + self._shared.checksums
         if self._history.task_hashes and step.type != "restart":
             fields["follows_hashes"] = True

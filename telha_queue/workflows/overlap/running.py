@@ -346,14 +346,13 @@ class Running:
     def runnable_methods(self, requests: Sequence[Request]) -> list[Request]:
         """Return the calls other than `step` that may run now.
 
-        They wait for the running functions. A pending timer would count that delay, so an enqueue then does not wait,
-        unless another step needs the job's one open row.
+        They wait for the running functions. A pending timer would count that delay, so an enqueue then does not wait.
         """
         if not self.functions:
             return [each for each in requests if each.call.digest is None]
         enqueues = [each for each in requests if each.call.may_overlap]
-        may_run = enqueues and self._waiting.has_timers and not self.is_draining and self._replay.open_step is None
-        return enqueues if may_run else []
+        may_run = enqueues and self._waiting.has_timers and not self.is_draining
+        return enqueues if may_run and self._replay.can_enqueue_beside_steps else []
 
     async def run_method(self, requests: Sequence[Request]) -> None:
         """Run one of the calls that `runnable_methods` has returned."""

@@ -65,11 +65,6 @@ class StretchReplay(Replay):
         return self._history
 
     @property
-    def _marks_output(self) -> bool:
-        """False during an enqueue beside running functions, which makes no output final."""
-        return self._output is self._shared
-
-    @property
     def is_replaying(self) -> bool:
         """Whether any stored outcome remains."""
         return bool(self._ahead or self.journal)
