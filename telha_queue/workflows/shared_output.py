@@ -99,6 +99,11 @@ class SharedOutput:
         with self._lock:
             self._repeats.update(checksums[start : start + _CHECKSUM_CHARACTERS] for start in starts)
 
+    def resume_from_checkpoint(self, checksums: str) -> None:
+        """Like `expect`, for a checkpoint. The next one, or the next step, must store the checksums again."""
+        self.expect(checksums)
+        self.checksums += checksums
+
     def forget_repeats(self) -> None:
         """Record that the replay has passed a step that does not overlap."""
         with self._lock:

@@ -5,8 +5,8 @@ import threading
 
 import pytest
 
-from telha_queue import Item, current_job
-from telha_queue.errors import JobFailed
+from telha_queue import Item, JobSpec, current_job
+from telha_queue.errors import IdempotencyConflict, JobFailed
 from tests.output_events import surviving
 from tests.polling import TIMEOUT_SECS, wait_until
 
@@ -92,6 +92,67 @@ def test_output_before_steps_that_have_only_failed_is_emitted_again(app):
     with app.testing():
         (run := pay.enqueue()).result(3600)
         assert surviving(run.output()) == ["opened"]
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("replay", [False, True])
+@pytest.mark.parametrize("saves", [(True, True), (True, False, False)])
+def test_output_of_another_task_that_a_checkpoint_has_made_final_is_not_repeated(app, replay, saves):
+    """The step fails once for each of `saves`. The title is emitted before it begins, and the notes afterwards."""
+    left = [*saves]
+
+    @app.workflow(output=str)
+    async def report(flow):
+        async def load():
+            has_begun.set()
+            await has_emitted.wait()
+            if left:
+                if left.pop(0):
+                    flow.job.checkpoint(b"%d" % len(left))
+                raise ConnectionError
+
+        async def note():
+            await has_begun.wait()
+            for _ in range(2):
+                flow.job.emit("note")
+            has_emitted.set()
+
+        has_begun, has_emitted = asyncio.Event(), asyncio.Event()
+        flow.job.emit("title")
+        noting = asyncio.create_task(note())
+        await flow.step("load", load)
+        has_begun.set()
+        await noting
+        flow.job.emit("note")
+        await flow.sleep("pause", 1)
+
+    with app.testing(replay=replay):
+        (run := report.enqueue()).result(3600)
+        assert surviving(run.output()) == ["title", "note", "note", "note"]
+
+
+@pytest.mark.quick
+def test_output_before_a_start_that_has_failed_in_a_branch_is_not_repeated(app):
+    outages = [ConnectionError()]
+
+    def send():
+        if outages:
+            raise outages.pop()
+
+    @app.workflow(output=str)
+    async def invite(flow):
+        async def start():
+            flow.job.emit("starting")
+            with pytest.raises(IdempotencyConflict):
+                await flow.start("mail", JobSpec("mail", idempotency_key="taken"))
+
+        await asyncio.gather(start())
+        await flow.step("send", send)
+
+    with app.testing():
+        app.queue.enqueue(app.scope, "other", idempotency_key="taken")
+        (run := invite.enqueue()).result(3600)
+        assert surviving(run.output()) == ["starting"]
 
 
 def test_output_of_a_lone_step_is_live_until_a_sibling_begins(app):

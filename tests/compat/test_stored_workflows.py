@@ -22,6 +22,7 @@ from tests.compat import (
     stored_deaths,
     stored_documents,
     stored_early,
+    stored_emitted,
     stored_export,
     stored_gap,
     stored_order,
@@ -34,6 +35,7 @@ from tests.compat import (
 from tests.compat.stored_postgres import load, read_dump
 from tests.compat.stored_queue import ACME, CONFIG, STORED
 from tests.compat.stored_workflows import declare, declare_interrupted
+from tests.output_events import surviving
 from tests.owners import end_owners
 
 
@@ -194,6 +196,13 @@ def test_stored_timeout_that_was_withdrawn_does_not_recur(app):
     app.queue.retry(ACME, handle.job_id)
     run_due(app.queue, app.tasks)
     assert handle.result(0) == "ready"
+
+
+@pytest.mark.parametrize("app", ["format_1_emitted"], indirect=True)
+def test_stored_checkpoint_keeps_its_step_and_the_output_of_another_task(app):
+    handle = stored_emitted.declare(app).handle(app.queue.list(ACME, kinds="report")[0].job_id)
+    run_due(app.queue, app.tasks)
+    assert (handle.result(0), surviving(handle.output())) == ("saved", ["note"])
 
 
 @pytest.mark.parametrize("app", ["format_1_row_keys"], indirect=True)

@@ -16,6 +16,11 @@ _EVENT_BYTES = 64
 """Of `max_payload_bytes`, for each event in a row. One takes at most 11, which leaves room for an error."""
 
 
+def is_overlapping_failure(step: Step) -> bool:
+    """Whether an overlapping function has failed. Unlike the other methods, it makes no output final."""
+    return step.exception is not None and step.overlaps and step.type == "step"
+
+
 class RecordingReplay(StretchReplay):
     """Any of its methods may block, except `record_event`."""
 
@@ -107,7 +112,7 @@ class RecordingReplay(StretchReplay):
     def _encode(self, step: Step, **fields: Any) -> tuple[Step, bytes]:
         if (self.is_in_stretch or step.overlaps) and step.type != "restart":
             fields.update(overlaps=True, excludes_0_2=True)
-            if self._shared is not None and step.exception is None:
+            if self._shared is not None and (step.exception is None or step.type != "step"):
                 fields["emitted"] = step.emitted + self._shared.checksums
         if self._history.task_hashes and step.type != "restart":
             fields["follows_hashes"] = True

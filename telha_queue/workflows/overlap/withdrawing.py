@@ -72,7 +72,7 @@ class WithdrawingReplay(RecordingReplay):
         if step is None:
             step = Step(number, "step", "asyncio timeout", self.queue.now_us(), error="TimeoutError", is_marker=True)
         else:
-            step = step._replace(number=number, ended_at=None, exception=None, events=(), is_marker=False)
+            step = step._replace(number=number, ended_at=None, exception=None, events=(), is_marker=False, output=0)
         with self.writing() as tx:
             self.put_open(tx, step._replace(timeout=timer))
 
