@@ -100,9 +100,11 @@ class SharedOutput:
             self._repeats.update(checksums[start : start + _CHECKSUM_CHARACTERS] for start in starts)
 
     def resume_from_checkpoint(self, checksums: str) -> None:
-        """Like `expect`, for a checkpoint. The next one, or the next step, must store the checksums again."""
-        self.expect(checksums)
-        self.checksums += checksums
+        """If the output is final up to a checkpoint, drop only the items with these checksums from now on."""
+        if self._writer.is_at_checkpoint:
+            self.expect(checksums)
+            self.checksums += checksums  # the next checkpoint or step replaces that row
+            self._writer.is_at_checkpoint = False
 
     def forget_repeats(self) -> None:
         """Record that the replay has passed a step that does not overlap."""

@@ -66,7 +66,7 @@ def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
     if failure is None:
         if step_type == "defer":  # this run may repeat the call
             replay.defer_counts[name, step.input] -= 1
-        replay.await_room(step)
+        replay.on_backlog_full(step)
     replay.fail(step, failure)
     try:
         raise failure

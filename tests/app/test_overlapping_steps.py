@@ -7,6 +7,7 @@ import pytest
 
 from telha_queue import Item, JobSpec, current_job
 from telha_queue.errors import IdempotencyConflict, JobFailed
+from telha_queue.worker import Permanent
 from tests.output_events import surviving
 from tests.polling import TIMEOUT_SECS, wait_until
 
@@ -153,6 +154,64 @@ def test_output_before_a_start_that_has_failed_in_a_branch_is_not_repeated(app):
         app.queue.enqueue(app.scope, "other", idempotency_key="taken")
         (run := invite.enqueue()).result(3600)
         assert surviving(run.output()) == ["starting"]
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("error", [KeyError, TimeoutError])
+def test_output_after_a_step_that_has_saved_a_checkpoint_and_failed_is_emitted_again(app, error):
+    outages = [ConnectionError()]
+
+    def send():
+        if outages:
+            raise outages.pop()
+
+    @app.workflow(output=str)
+    async def report(flow):
+        async def load():
+            flow.job.checkpoint(b"saved")
+            if error is KeyError:
+                raise error
+            await asyncio.Event().wait()
+
+        flow.job.emit("title")
+        with pytest.raises(error):
+            async with asyncio.timeout(3600 if error is KeyError else 0.1):
+                await flow.step("load", load)
+        flow.job.emit("after")
+        await flow.step("send", send)
+
+    with app.testing():
+        (run := report.enqueue()).result(3600)
+        assert surviving(run.output()) == ["title", "after"]
+
+
+@pytest.mark.quick
+def test_output_around_a_gather_whose_error_is_withdrawn_appears_once(app):
+    errors = {"child": [Permanent()], "step": [KeyError()]}
+
+    def work(name: str) -> None:
+        if errors[name]:
+            raise errors[name].pop()
+
+    child = app.task(work)
+
+    @app.workflow(output=str)
+    async def report(flow):
+        async def gather():
+            flow.job.emit("before")
+            await flow.gather("children", [child.spec("child")])
+
+        await asyncio.wait([gathering := asyncio.create_task(gather())])
+        flow.job.emit("after")
+        await asyncio.wait([stepping := asyncio.create_task(flow.step("step", work, "step"))])
+        await asyncio.gather(gathering, stepping)
+
+    with app.testing():
+        with pytest.raises(JobFailed):
+            (run := report.enqueue()).result(3600)
+        run.retry()
+        run.result(3600)
+        assert surviving(run.output()) == ["before", "after"]
 
 
 def test_output_of_a_lone_step_is_live_until_a_sibling_begins(app):

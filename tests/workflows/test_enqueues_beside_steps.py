@@ -188,6 +188,24 @@ def test_outage_repeats_neither_the_job_nor_a_step_and_keeps_the_order(queue, cl
     assert orders[-1] == orders[-2]
 
 
+@pytest.mark.usefixtures("outage")
+def test_outage_loses_no_output_that_equals_an_earlier_item():
+    app = App("unused")
+
+    @app.workflow(output=str)
+    async def report(flow) -> None:
+        async def start():
+            flow.job.emit("tick")
+            await with_timeout(flow.start("mail", MAIL), SECS)
+            flow.job.emit("tick")
+
+        await beside(flow, lambda _: pass_turns(5000), start)
+
+    with app.testing():
+        (handle := report.enqueue()).result(86_400)
+        assert surviving(handle.output()) == ["tick", "tick"]
+
+
 @pytest.mark.parametrize("call", ["start", "restart"])
 def test_timeout_is_paused_while_a_call_does_wait_for_the_step_of_another_task(queue, expire, call):
     has_waited = []

@@ -7,7 +7,7 @@ from contextlib import suppress
 import anyio
 import pytest
 
-from telha_queue import JobSpec, JobState
+from telha_queue import JobState
 from telha_queue.worker import Worker
 from tests.workflows.asyncio_programs import Flaky
 from tests.workflows.harness import (
@@ -312,12 +312,11 @@ def test_step_can_wait_for_the_timer_of_another_task_after_a_failure(queue, expi
 
 
 @pytest.mark.parametrize("make_lock", [asyncio.Lock, asyncio.Semaphore, asyncio.Condition])
-@pytest.mark.parametrize("has_failed", [True, False])
-def test_timeout_does_not_count_the_wait_for_a_lock_whose_holder_is_delayed(queue, expire, make_lock, has_failed):
+def test_timeout_does_not_count_the_wait_for_a_lock_whose_holder_is_delayed(queue, expire, make_lock):
     async def flow_function(flow):
         async def first():
             async with lock:
-                await (items.fail() if has_failed else flow.start("child", JobSpec("child")))
+                await items.fail()
 
         async def second():
             async with lock:

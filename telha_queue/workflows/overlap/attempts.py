@@ -75,7 +75,7 @@ class Attempts:
         return not self.is_reset_postponed
 
     def refuse_retry(self, ending: Exception) -> None:
-        """Raise Permanent if a retry would repeat the step after its last attempt, because others have reset them."""
+        """Raise Permanent if a retry would repeat the step after its last attempt. The count may have been reset."""
         if (failed := self._history.failed) is None or self._final_error is None or self._job.is_last_attempt:
             return
         outcome = classify_exception(ending, self._job._task.limits.rules)

@@ -12,13 +12,9 @@ from telha_queue.workflows.overlap.stretch import StretchReplay
 from telha_queue.workflows.replay import StepMismatch
 from telha_queue.workflows.steps import FEW_EVENTS, Step, has_input
 
+ENQUEUES = "start", "defer"
 _EVENT_BYTES = 64
 """Of `max_payload_bytes`, for each event in a row. One takes at most 11, which leaves room for an error."""
-
-
-def is_overlapping_failure(step: Step) -> bool:
-    """Whether an overlapping function has failed. Unlike the other methods, it makes no output final."""
-    return step.exception is not None and step.overlaps and step.type == "step"
 
 
 class RecordingReplay(StretchReplay):
@@ -112,7 +108,7 @@ class RecordingReplay(StretchReplay):
     def _encode(self, step: Step, **fields: Any) -> tuple[Step, bytes]:
         if (self.is_in_stretch or step.overlaps) and step.type != "restart":
             fields.update(overlaps=True, excludes_0_2=True)
-            if self._shared is not None and (step.exception is None or step.type != "step"):
+            if self._shared is not None and fields.get("output", step.output):  # it makes these items final
                 fields["emitted"] = step.emitted + self._shared.checksums
         if self._history.task_hashes and step.type != "restart":
             fields["follows_hashes"] = True
@@ -120,4 +116,6 @@ class RecordingReplay(StretchReplay):
 
     def open_rows(self, step: Step) -> list[tuple[bytes, bytes]]:
         """See `Replay.open_rows`. There is one open step, and a waiting step needs it more than a failed one."""
+        if step.overlaps and step.type in ENQUEUES and (step.generation or step.error is not None):
+            step = step._replace(output=0)  # it is not waiting, and the row of another step may replace this one
         return super().open_rows(step) if self.open_step is None else []

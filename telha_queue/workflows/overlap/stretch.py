@@ -130,6 +130,8 @@ class StretchReplay(Replay):
             self._highest = max(self._highest, step.number)
             if self._shared is not None:
                 self._shared.expect(step.emitted)
+                if not self._ahead and self._checkpoints.has_ended_owner:  # what follows its error is not final
+                    self._shared.resume_from_checkpoint(self._checkpoints.emitted)
             if step.ended_at is None:
                 self.open_step, self._history.has_open_row = step, False  # another step's write must not delete it
             elif not step.is_marker:
