@@ -8,9 +8,9 @@ import pytest
 
 from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
-from telha_queue.worker import Released
+from telha_queue.worker import JSON, Permanent, Released, task
 from tests.workflows.asyncio_programs import Flaky
-from tests.workflows.harness import Calls, Run, crash, finish
+from tests.workflows.harness import Calls, Run, child, crash, finish
 
 pytestmark = pytest.mark.quick
 
@@ -103,6 +103,21 @@ def test_item_whose_errors_alternate_does_not_give_a_batch_more_attempts(queue, 
         raise (await asyncio.gather(fetch("a"), fetch("b"), return_exceptions=True))[0]
 
     assert (finish(Run(queue, flow_function, max_attempts=4), clock).state, calls.count("b")) == (JobState.DEAD, 4)
+
+
+@pytest.mark.parametrize("timeout_secs", [None, 86_400])
+def test_gather_that_fails_beside_a_step_does_not_give_it_more_attempts(queue, clock, timeout_secs):
+    """Without a timeout, the write that suspends the workflow also enqueues the children."""
+    calls = Calls(step=[Flaky() for _ in range(9)], bad=[Permanent() for _ in range(9)])
+    work = task("work", codec=JSON, keeps_result=True)(lambda _job, name: calls(name))
+
+    async def flow_function(flow):
+        step = flow.step("step", calls, "step")
+        gather = flow.gather("children", [child(work, "bad")], timeout_secs=timeout_secs)
+        raise (await asyncio.gather(step, gather, return_exceptions=True))[0]
+
+    record = finish(Run(queue, flow_function, work, max_attempts=3), clock)
+    assert (record.dead_reason, calls.count("step")) == ("attempts", 3)
 
 
 def test_other_failure_is_retried_after_a_step_has_caught_its_last_error(queue, clock):

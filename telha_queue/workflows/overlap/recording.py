@@ -52,8 +52,8 @@ class RecordingReplay(StretchReplay):
         self._last_number = max(self._last_number, self._highest)
         if step_type != "step" and self.open_step is not None:
             raise self._open_step_mismatch(f"reached {step_type} {call.name!r}")
-        if not self._resets_attempts and (self._is_reset_due or not self.is_in_stretch):  # it has attempts of its own
-            self._resets_attempts, self._is_reset_due = True, False
+        if not self.resets_attempts and (self._is_reset_due or not self.is_in_stretch):  # it has attempts of its own
+            self.resets_attempts, self._is_reset_due = True, False
             self.job._write_rows([], resets_attempts=True)
         if step_type == "step" and self.is_in_stretch:  # it gets its number and its events when it ends
             return self._create(step_type, call.name, digest, arguments)
