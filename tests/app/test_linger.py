@@ -15,6 +15,7 @@ from telha_queue.worker.lingering import Lingering
 from telha_queue.workflows.linger import linger
 from telha_queue.workflows.status import read_status
 from tests.polling import wait_until
+from tests.selection import narrowed
 
 on_directory = pytest.mark.parametrize("live_app", ["directory"], indirect=True)
 both_flows = pytest.mark.parametrize("is_async", [False, True], ids=["sync", "async"])
@@ -187,7 +188,7 @@ def test_what_a_suspension_would_have_forestalled_changes_no_result(live_app, ev
 
 @pytest.mark.quick
 @on_directory
-@pytest.mark.parametrize("rule", ["running", "rate", "pause"])
+@pytest.mark.parametrize("rule", narrowed(["running", "rate", "pause"], "running"))
 def test_endless_short_waits_yield_to(live_app, rule):
     @live_app.workflow("tick", linger_secs=0.5)
     def tick(flow: Flow) -> None:

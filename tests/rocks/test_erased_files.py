@@ -8,7 +8,7 @@ from telha_queue import JobSpec, Queue, QueueConfig, Scope
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import StoreClosed
 from tests.owners import end_owners
-from tests.selection import quick_for
+from tests.selection import narrowed, quick_for
 
 ACME, GLOBEX = Scope.named("acme-corporation"), Scope.named("globex")
 
@@ -41,7 +41,9 @@ def found_in(directory, scope):
 
 
 @pytest.mark.parametrize("place", quick_for(["wal", "sst"], "wal"))
-@pytest.mark.parametrize(("mode", "durability"), [("exclusive", "sync"), ("exclusive", None), ("shared", None)])
+@pytest.mark.parametrize(
+    ("mode", "durability"), narrowed([("exclusive", "sync"), ("exclusive", None), ("shared", None)], ("shared", None))
+)
 def test_no_file_has_the_payloads(request, tmp_path, mode, durability, place):
     request.addfinalizer(lambda: end_owners(tmp_path))
     directory, config = tmp_path / "queue", durability and QueueConfig(durability=durability)

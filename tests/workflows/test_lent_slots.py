@@ -15,6 +15,7 @@ from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
 from telha_queue.workflows.overlap import admission, stored, unwinding
 from telha_queue.workflows.overlap.turns import Turns
+from tests.selection import narrowed
 from tests.workflows.asyncio_programs import Flaky
 from tests.workflows.harness import (
     SECS,
@@ -614,12 +615,14 @@ async def without_timeout(awaitable, _secs):
     await awaitable
 
 
+WAITS = narrowed([block_on, poll, poll_and_report], block_on)
+
+
 @pytest.mark.parametrize(
     ("wait", "inner", "outer"),
     [
-        *product([block_on, poll, poll_and_report], [with_timeout, with_anyio, asyncio.wait_for], [without_timeout]),
-        *product([block_on, poll, poll_and_report], [racing_a_sleep], [without_timeout]),
-        *product([block_on, poll, poll_and_report], [without_timeout], [with_timeout, asyncio.wait_for]),
+        *product(WAITS, [with_timeout, with_anyio, asyncio.wait_for, racing_a_sleep], [without_timeout]),
+        *product(WAITS, [without_timeout], [with_timeout, asyncio.wait_for]),
         *product([block_on, poll, poll_a_few_times], [without_timeout], [without_timeout]),
     ],
 )
