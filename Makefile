@@ -165,7 +165,7 @@ build/node-peers/node_modules/graphile-worker:
 	@$(INSTALL) ".[bench]"
 	@$(PACKAGES) >$@
 
-# Otherwise PYTHONDONTWRITEBYTECODE would add compilation to the start-up times.
+# Compile in advance, so that the start-up times exclude compilation even with PYTHONDONTWRITEBYTECODE.
 .PHONY: bytecode
 bytecode: .venv/.made
 	@$(PY) -m compileall -q telha_queue bench

@@ -25,7 +25,7 @@ def quick_for(values: Iterable[Any], *chosen: Any) -> list[Any]:
 
 
 def narrowed(values: Iterable[Any], *chosen: Any) -> list[Any]:
-    """Like `quick_for`, for a test that has the mark `quick` as a whole, as through its file."""
+    """Return the chosen values under `-m quick`, and otherwise all. For a test that already has the mark `quick`."""
     return [*(chosen if is_quick else values)]
 
 

@@ -56,7 +56,7 @@ def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
         try:
             job_id = UUID(json.loads(step.value)) if step.value else _enqueue(replay, step, scope, spec).job_id
         except BacklogFull:
-            failure = None
+            failure = None  # the call is repeated once there is room
         except (IdempotencyConflict, UniqueConflict, JobNotFound) as error:
             failure = error
         else:

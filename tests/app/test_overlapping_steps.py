@@ -10,6 +10,7 @@ from telha_queue.errors import IdempotencyConflict, JobFailed
 from telha_queue.worker import Permanent
 from tests.output_events import surviving
 from tests.polling import TIMEOUT_SECS, wait_until
+from tests.workflows.harness import Calls
 
 
 def test_steps_overlap_at_every_location(live_app):
@@ -134,11 +135,7 @@ def test_output_of_another_task_that_a_checkpoint_has_made_final_is_not_repeated
 
 @pytest.mark.quick
 def test_output_before_a_start_that_has_failed_in_a_branch_is_not_repeated(app):
-    outages = [ConnectionError()]
-
-    def send():
-        if outages:
-            raise outages.pop()
+    calls = Calls(send=[ConnectionError()])
 
     @app.workflow(output=str)
     async def invite(flow):
@@ -148,7 +145,7 @@ def test_output_before_a_start_that_has_failed_in_a_branch_is_not_repeated(app):
                 await flow.start("mail", JobSpec("mail", idempotency_key="taken"))
 
         await asyncio.gather(start())
-        await flow.step("send", send)
+        await flow.step("send", calls, "send")
 
     with app.testing():
         app.queue.enqueue(app.scope, "other", idempotency_key="taken")
@@ -159,11 +156,7 @@ def test_output_before_a_start_that_has_failed_in_a_branch_is_not_repeated(app):
 @pytest.mark.quick
 @pytest.mark.parametrize("error", [KeyError, TimeoutError])
 def test_output_after_a_step_that_has_saved_a_checkpoint_and_failed_is_emitted_again(app, error):
-    outages = [ConnectionError()]
-
-    def send():
-        if outages:
-            raise outages.pop()
+    calls = Calls(send=[ConnectionError()])
 
     @app.workflow(output=str)
     async def report(flow):
@@ -178,7 +171,7 @@ def test_output_after_a_step_that_has_saved_a_checkpoint_and_failed_is_emitted_a
             async with asyncio.timeout(3600 if error is KeyError else 0.1):
                 await flow.step("load", load)
         flow.job.emit("after")
-        await flow.step("send", send)
+        await flow.step("send", calls, "send")
 
     with app.testing():
         (run := report.enqueue()).result(3600)

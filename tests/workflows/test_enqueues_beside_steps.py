@@ -189,6 +189,28 @@ def test_outage_repeats_neither_the_job_nor_a_step_and_keeps_the_order(queue, cl
 
 
 @pytest.mark.usefixtures("outage")
+def test_interrupted_start_resumes_after_the_steps_that_were_stored_before_it(queue, clock):
+    """The call is made at once, but no timer is pending, so it waits for the step."""
+    orders = []
+
+    async def flow_function(flow):
+        async def first():
+            await flow.step("first", int)
+            orders[-1].append("first")
+
+        async def start():
+            await flow.start("mail", MAIL)
+            orders[-1].append("mail")
+
+        orders.append([])
+        await asyncio.gather(first(), start())
+        await flow.sleep("pause", 1)
+
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert orders[1:] == [["first", "mail"]] * 2
+
+
+@pytest.mark.usefixtures("outage")
 def test_outage_loses_no_output_that_equals_an_earlier_item():
     app = App("unused")
 
@@ -224,7 +246,11 @@ def test_timeout_is_paused_while_a_call_does_wait_for_the_step_of_another_task(q
     queue.set_limit("none", kinds="mail", waiting=1)
     queue.enqueue(ACME, "mail")
     record = Run(queue, flow_function).run()
-    assert (record.state, record.last_error) == (JobState.PENDING if call == "start" else JobState.COMPLETED, None)
+    assert record.last_error is None
+    if call == "start":
+        assert read_status(queue, record).activity == "waits for room in the backlog"
+    else:
+        assert record.state is JobState.COMPLETED
 
 
 def test_conflict_is_raised_and_replayed(queue, clock):

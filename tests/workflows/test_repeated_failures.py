@@ -212,6 +212,7 @@ def test_equal_calls_of_a_loop_each_have_attempts_of_their_own(queue, clock):
 )
 def test_item_that_has_failed_leaves_the_later_ones_their_attempts(queue, clock, is_caught, last_error, later):
     """The error of item a is raised in its third attempt or in its last, and is unhandled until the batch has ended."""
+    # A release ends the run without using an attempt, so that the next one can crash.
     errors = [ConnectionError() for _ in range(3)] if later == "error" else [Released(delay_secs=1)]
     calls = Calls(a=[ConnectionError(), ConnectionError(), last_error(), last_error()], c=errors.copy())
     attempts = 3 if last_error is Flaky else 4

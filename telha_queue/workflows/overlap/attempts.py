@@ -26,7 +26,7 @@ from telha_queue.workflows.steps import Step
 
 
 class Attempts:
-    """Follows the last run's failure through one run."""
+    """Decides when the steps that a retry stores reset the job's attempts."""
 
     def __init__(self, job: Job, history: History, raised: RaisedErrors) -> None:
         self._job, self._history, self._raised = job, history, raised
@@ -49,7 +49,7 @@ class Attempts:
             self._error, self._final_error = (None, error) if self._job.is_last_attempt else (error, None)
         self._first_round.discard(key)
 
-    def ends_timeout(self, key: int) -> bool:
+    def record_cancelled_event(self, key: int) -> bool:
         """Record that an event is cancelled, and return whether it is the timeout that has failed."""
         if (failed := self._history.failed) is None or failed.timeout != key:
             return False
@@ -67,14 +67,14 @@ class Attempts:
         failed = self._history.failed
         return self._first_round == set() and (failed is None or not failed.timeout)
 
-    def allow_reset(self) -> bool:
+    def record_progress(self) -> bool:
         """Record that the workflow has made progress, and return whether that resets the attempts now."""
         if not self.is_first_round_over:
             return False
         self.is_reset_postponed = self._error is not None and self._raised.has(self._error)
         return not self.is_reset_postponed
 
-    def refuse_retry(self, ending: Exception) -> None:
+    def raise_if_exhausted(self, ending: Exception) -> None:
         """Raise Permanent if a retry would repeat the step after its last attempt. The count may have been reset."""
         if (failed := self._history.failed) is None or self._final_error is None or self._job.is_last_attempt:
             return
