@@ -20,6 +20,7 @@ from tests.compat import (
     stored_checkpoints,
     stored_clean_up,
     stored_deaths,
+    stored_deleted_gather,
     stored_documents,
     stored_early,
     stored_emitted,
@@ -203,6 +204,16 @@ def test_stored_checkpoint_keeps_its_step_and_the_output_of_another_task(app):
     handle = stored_emitted.declare(app).handle(app.queue.list(ACME, kinds="report")[0].job_id)
     run_due(app.queue, app.tasks)
     assert (handle.result(0), surviving(handle.output())) == ("saved", ["note"])
+
+
+@pytest.mark.parametrize("app", ["format_1_deleted_gather"], indirect=True)
+def test_stored_marker_keeps_the_output_of_a_deleted_gather(app):
+    handle = stored_deleted_gather.declare(app, is_broken=False).handle(app.queue.list(ACME, kinds="report")[0].job_id)
+    assert "asyncio output before a retry" in [step.name for step in handle.steps()]
+    app.queue.retry(ACME, handle.job_id)
+    for _ in range(3):
+        run_due(app.queue, app.tasks)
+    assert (handle.result(0), surviving(handle.output())) == ([1], ["starting"])
 
 
 @pytest.mark.parametrize("app", ["format_1_row_keys"], indirect=True)

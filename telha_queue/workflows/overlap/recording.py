@@ -94,16 +94,18 @@ class RecordingReplay(StretchReplay):
 
     def _store_markers(self, name: str, events: tuple[int, ...]) -> None:
         for start in range(0, len(events), self._events_per_row):
-            number = self._last_number + 1
-            marker, row = self._marker(number, name, events[start : start + self._events_per_row])
-            self.job._retrying(partial(self.job._write_rows, [(self.rows.step(number), row)]))
-            self._history.remember(marker, len(row))
-            self._last_number = self._highest = number
+            self._store_marker(name, events=events[start : start + self._events_per_row])
 
-    def _marker(self, number: int, name: str, events: tuple[int, ...]) -> tuple[Step, bytes]:
+    def _store_marker(self, name: str, **fields: Any) -> None:
+        marker, row = self._marker(number := self._last_number + 1, name, **fields)
+        self.job._retrying(partial(self.job._write_rows, [(self.rows.step(number), row)]))
+        self._history.remember(marker, len(row))
+        self._last_number = self._highest = number
+
+    def _marker(self, number: int, name: str, **fields: Any) -> tuple[Step, bytes]:
         now_us = self.queue.now_us()
         marker = Step(number, "sleep", name, now_us, now_us, overlaps=True, is_marker=True)
-        return super()._encode(marker, events=events, caller=MAIN_ID)
+        return super()._encode(marker, caller=MAIN_ID, **fields)
 
     def _encode(self, step: Step, **fields: Any) -> tuple[Step, bytes]:
         if (self.is_in_stretch or step.overlaps) and step.type != "restart":

@@ -6,7 +6,7 @@ from telha_queue.facade.batching import batches
 from telha_queue.workflows.overlap.calls import Interrupted
 from telha_queue.workflows.overlap.recording import RecordingReplay
 from telha_queue.workflows.overlap.stretch import BEFORE_GAP, WITHDRAWN, withdraws_timers
-from telha_queue.workflows.steps import Step, read_steps
+from telha_queue.workflows.steps import Step, read_open_step, read_steps
 
 
 class WithdrawingReplay(RecordingReplay):
@@ -27,18 +27,25 @@ class WithdrawingReplay(RecordingReplay):
         if not (steps or (timers and self.is_in_stretch)):
             return
         self._has_stored = False  # a test must not replay this run, which would repeat them
-        # The error of another method keeps its number, under which the rows of its children are stored.
-        failed = steps + [step for step, _ in self._failures.held if step.type == "step"]
-        self._rewind_over({step.number for step in failed})
-        self._delete_steps(steps)
+        held = [step for step, _ in self._failures.held]
+        failed = steps + [step for step in held if step.type == "step"]
+        # The failure that is shown replaces the open row of another method.
+        replaced = read_open_step(self.rows) if failed and any(step.type != "step" for step in held) else None
+        lost = [step for step in (*steps, replaced) if step is not None and step.type != "step"]
+        self._rewind_over({step.number for step in failed + lost})
         shown, timer = next(iter(failed), None), next(iter(timers), 0)
-        if shown is not None and shown.type != "step":  # no marker must take its number
+        # The keys of a gather's children have its number, so it can go on only under that one.
+        resumes = shown is not None and shown in lost and (not shown.children or shown.number == self._last_number + 1)
+        lost = lost[1:] if resumes else lost
+        for step in lost:  # another gather may get its number
+            self.delete_rows(key for key, _ in self.rows.scan(self.rows.results(step.number)))
+        self._delete_steps(steps)
+        if resumes:  # no marker must take its number
             self._show_failure(shown, timer)
-            self._withdraw_timers(timers)
-            return
-        self._withdraw_timers(timers)  # first, so that a retry from the failure keeps the markers
-        if shown is not None or not self._failures.held:
-            self._show_failure(shown, timer)
+        self._keep_checksums(lost)
+        self._withdraw_timers(timers)
+        if not resumes and (shown is not None or not held):  # last, so that a retry from the failure keeps the markers
+            self._show_failure(shown, timer, is_lost=shown in lost)
 
     def _rewind_over(self, numbers: set[int]) -> None:
         """Set `_last_number` to that of the last step that is not among these."""
@@ -51,7 +58,7 @@ class WithdrawingReplay(RecordingReplay):
         rows = []
         for step in steps:
             is_needed = step.events and step.number < self._last_number
-            row = self._marker(step.number, BEFORE_GAP, step.events)[1] if is_needed else None
+            row = self._marker(step.number, BEFORE_GAP, events=step.events)[1] if is_needed else None
             rows.append((self.rows.step(step.number), row))
         for batch in batches(rows, lambda pair: len(pair[1] or b"")):
             self.job._write_rows(batch)
@@ -66,11 +73,20 @@ class WithdrawingReplay(RecordingReplay):
                 stored.update(step.events)
         self._store_markers(WITHDRAWN, tuple(sorted(stored.intersection(timers))))
 
-    def _show_failure(self, step: Step | None, timer: int) -> None:
+    def _keep_checksums(self, steps: list[Step]) -> None:
+        """Store a marker for the output that deleted steps have made final, which a retry must not repeat."""
+        if emitted := "".join(step.emitted for step in steps):
+            self._store_marker(
+                "asyncio output before a retry", emitted=emitted, output=max(each.output for each in steps)
+            )
+
+    def _show_failure(self, step: Step | None, timer: int, *, is_lost: bool = False) -> None:
         """Tell operators and the next run which step or timeout has failed, after the steps that remain stored."""
         number = self._last_number = self._last_number + 1
         if step is None:
             step = Step(number, "step", "asyncio timeout", self.queue.now_us(), error="TimeoutError", is_marker=True)
+        elif is_lost:
+            step = Step(number, "step", step.name, step.started_at, error=step.error, is_marker=True)
         else:
             step = step._replace(number=number, ended_at=None, exception=None, events=(), is_marker=False, output=0)
         with self.writing() as tx:

@@ -1,0 +1,76 @@
+"""A failed gather that a retry cannot resume starts afresh, and leaves nothing behind that could mislead the retry."""
+
+import asyncio
+
+import pytest
+
+from telha_queue.errors import JobFailed
+from telha_queue.worker import Permanent
+from telha_queue.workflows import ChildFailed
+from tests.output_events import surviving
+from tests.workflows.harness import Calls
+
+pytestmark = pytest.mark.quick
+
+
+def declare_child(app, calls):
+    @app.task
+    def work(name: str) -> str:
+        return calls(name)
+
+    return work
+
+
+@pytest.mark.parametrize("method", ["gather", "first"])
+def test_retry_does_not_report_the_children_as_purged(app, method):
+    work, reasons = declare_child(app, Calls(bad=[Permanent() for _ in range(3)])), []
+
+    @app.workflow(output=str, max_attempts=3)
+    async def report(flow):
+        async def children():
+            flow.job.emit("starting")
+            try:
+                await getattr(flow, method)("children", [work.spec("bad")])
+            except ChildFailed as error:
+                reasons.append(error.dead_reason)
+                raise RuntimeError from None
+
+        async def later():
+            await asyncio.sleep(0.1)  # sleep: ends after the gather, which suspends the workflow at once
+            await flow.step("later", int)
+
+        for error in filter(None, await asyncio.gather(children(), later(), return_exceptions=True)):
+            raise error
+
+    with app.testing():
+        with pytest.raises(JobFailed, match="attempts: RuntimeError"):
+            (run := report.enqueue()).result(86_400)
+        assert (set(reasons), surviving(run.output())) == ({"not_retryable"}, ["starting"])
+
+
+def test_gather_does_not_receive_the_results_of_a_deleted_one_with_its_number(app):
+    calls = Calls(bad=[Permanent()], step=[KeyError()])
+    work = declare_child(app, calls)
+
+    @app.workflow(max_attempts=1)
+    async def report(flow):
+        async def own():
+            async with lock:
+                await flow.step("step", calls, "step")
+                return await flow.gather("own", [work.spec("own 1"), work.spec("own 2")])
+
+        async def other():
+            async with lock:
+                return await flow.gather("other", [work.spec("good"), work.spec("bad")])
+
+        lock = asyncio.Lock()
+        outcomes = await asyncio.gather(own(), other(), return_exceptions=True)
+        for error in (each for each in outcomes if isinstance(each, Exception)):
+            raise error
+        return outcomes
+
+    with app.testing():
+        with pytest.raises(JobFailed):
+            (run := report.enqueue()).result(86_400)
+        run.retry()
+        assert run.result(86_400) == [["own 1", "own 2"], ["good", "bad"]]
