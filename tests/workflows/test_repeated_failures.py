@@ -113,7 +113,7 @@ def test_gather_that_fails_beside_a_step_does_not_give_it_more_attempts(queue, c
 
     async def flow_function(flow):
         step = flow.step("step", calls, "step")
-        gather = flow.gather("children", [child(work, "bad")], timeout_secs=timeout_secs)
+        gather = flow.gather("children", [child(work, "good"), child(work, "bad")], timeout_secs=timeout_secs)
         raise (await asyncio.gather(step, gather, return_exceptions=True))[0]
 
     record = finish(Run(queue, flow_function, work, max_attempts=3), clock)

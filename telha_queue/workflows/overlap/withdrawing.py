@@ -29,7 +29,7 @@ class WithdrawingReplay(RecordingReplay):
         self._has_stored = False  # a test must not replay this run, which would repeat them
         held = [step for step, _ in self._failures.held]
         failed = steps + [step for step in held if step.type == "step"]
-        # The failure that is shown replaces the open row of another method.
+        # There is one open row, so showing a failure overwrites that of a failed gather, wait or enqueue.
         replaced = read_open_step(self.rows) if failed and any(step.type != "step" for step in held) else None
         lost = [step for step in (*steps, replaced) if step is not None and step.type != "step"]
         self._rewind_over({step.number for step in failed + lost})
