@@ -9,8 +9,9 @@ import pytest
 from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
 from telha_queue.worker import JSON, Permanent, Released, task
+from telha_queue.workflows.control import RECHECK_SECS
 from tests.workflows.asyncio_programs import Flaky
-from tests.workflows.harness import Calls, Run, child, crash, finish
+from tests.workflows.harness import ACME, Calls, Run, child, crash, finish
 
 pytestmark = pytest.mark.quick
 
@@ -118,6 +119,28 @@ def test_gather_that_fails_beside_a_step_does_not_give_it_more_attempts(queue, c
 
     record = finish(Run(queue, flow_function, work, max_attempts=3), clock)
     assert (record.dead_reason, calls.count("step")) == ("attempts", 3)
+
+
+@pytest.mark.parametrize("has_error", [True, False])
+def test_crashes_do_not_use_up_the_attempts_of_a_gather_that_advances(queue, clock, has_error):
+    """The step's error is unhandled for as long as the gather waits."""
+    calls = Calls(step=[Flaky()] if has_error else [])
+    work = task("work", codec=JSON, keeps_result=True)(lambda _job, number: number)
+
+    async def flow_function(flow):
+        step = flow.step("step", calls, "step")
+        gather = flow.gather("children", [child(work, number) for number in range(4)])
+        outcomes = await asyncio.gather(step, gather, return_exceptions=True)
+        return await flow.step("report", sum, outcomes[1])
+
+    (run := Run(queue, flow_function, work, max_attempts=2)).run(tasks=[])
+    for number in range(4):
+        clock.advance(RECHECK_SECS)
+        crash(queue, "flow")
+        queue.complete(queue.lease_next(ACME, kinds="work", worker_id="w"), result=b"%d" % number)
+        clock.advance(3600)
+        assert run.run(tasks=[]).attempts == 0
+    assert (run.result(), calls) == (6, ["step"])
 
 
 def test_other_failure_is_retried_after_a_step_has_caught_its_last_error(queue, clock):

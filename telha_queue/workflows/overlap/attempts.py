@@ -1,6 +1,8 @@
 """Keeps a branch that goes on storing steps from giving a failed step or timeout unlimited attempts.
 
-In a retry, the steps of a stretch reset the job's attempts only once the *first round* is over. That consists of the
+A stored step resets the job's attempts, unless it is spared or its own error is unhandled.
+
+In a retry, the steps of a stretch reset the attempts only once the *first round* is over. That consists of the
 step or timeout that has failed, and of the steps that are in progress when the first one ends, because any of those may
 have crashed the worker.
 
@@ -26,7 +28,7 @@ from telha_queue.workflows.steps import Step
 
 
 class Attempts:
-    """Decides when the steps that a retry stores reset the job's attempts."""
+    """Decides which writes of an async workflow reset the job's attempts."""
 
     def __init__(self, job: Job, history: History, raised: RaisedErrors) -> None:
         self._job, self._history, self._raised = job, history, raised
@@ -36,11 +38,25 @@ class Attempts:
         """The new error of the failed step, if that has attempts left."""
         self._final_error: Exception | None = None
         """The error of its last attempt."""
-        self.is_reset_postponed = False
-        """Whether a step would have reset the attempts, had that new error been handled."""
+        self.is_withholding = False
+        """Whether the step that was stored last has not reset the attempts."""
+        self._waits_for_handling = False
+        """Whether a step would have reset them, had that new error been handled."""
+        self._has_passed_timeout = False
+        """Whether the first round has ended with the block of its timeout, and not with a step."""
 
-    def on_ended(self, step: Step, error: Exception | None, begun: set[FlowCall]) -> None:
-        """Record the outcome of an overlapping step, given the calls whose steps have begun beside it."""
+    def on_ended(self, step: Step, error: Exception | None, begun: set[FlowCall], *, is_in_stretch: bool) -> None:
+        """Decide whether a step that is about to be stored resets the attempts. `begun` are the calls beside it."""
+        self.is_withholding = step.spared or (error is not None and self._raised.has(error))
+        if not (is_in_stretch and self._job.record.attempts):
+            return
+        self._remove_from_first_round(step, error, begun)
+        if self.is_withholding or not self._is_first_round_over:
+            self.is_withholding = True
+        else:
+            self.is_withholding = self._waits_for_handling = self._error is not None and self._raised.has(self._error)
+
+    def _remove_from_first_round(self, step: Step, error: Exception | None, begun: set[FlowCall]) -> None:
         failed, key = self._history.failed, key_of(step)
         failed_keys = () if failed is None or failed.is_marker else (key_of(failed),)
         if self._first_round is None:
@@ -49,30 +65,39 @@ class Attempts:
             self._error, self._final_error = (None, error) if self._job.is_last_attempt else (error, None)
         self._first_round.discard(key)
 
-    def record_cancelled_event(self, key: int) -> bool:
-        """Record that an event is cancelled, and return whether it is the timeout that has failed."""
-        if (failed := self._history.failed) is None or failed.timeout != key:
-            return False
-        self._history.failed = failed._replace(timeout=0)
-        return True
+    def on_event_cancelled(self, key: int) -> None:
+        """Record that an event is cancelled. If it is the timeout that has failed, its block has ended in time."""
+        if (failed := self._history.failed) is not None and failed.timeout == key:
+            self._history.failed = failed._replace(timeout=0)
+            self._has_passed_timeout = self._is_first_round_over
+
+    @property
+    def _is_first_round_over(self) -> bool:
+        """Whether the first round's steps are stored, and the block of its timeout has ended in time."""
+        failed = self._history.failed
+        return self._first_round == set() and (failed is None or not failed.timeout)
+
+    def before_new_step(self, *, is_in_stretch: bool) -> None:
+        """Give a step after the stretch, or after the block of the timeout, attempts of its own. May block."""
+        if self.is_withholding and (self._has_passed_timeout or not is_in_stretch):
+            self.is_withholding = self._has_passed_timeout = False
+            self._job._write_rows([], resets_attempts=True)
+
+    def before_retry(self) -> None:
+        """Give a step whose error is retried attempts of its own, if only another's error prevents that. May block."""
+        if self._waits_for_handling and self._job.record.attempts:
+            self._job._write_rows([], resets_attempts=True)
+
+    @property
+    def are_reset_by_children(self) -> bool:
+        """Whether a gather's progress counts. Each retry for an unhandled error may start that gather afresh."""
+        has_failed = self._job.record.attempts > self._job.record.crashes
+        return not (self.is_withholding or (has_failed and self._raised))
 
     def forget_failure(self) -> None:
         """Record that the run, or the stretch in which the last one failed, has ended."""
         self._first_round, self._history.failed = set(), None
         self._error = self._final_error = None  # their tracebacks refer to the run
-
-    @property
-    def is_first_round_over(self) -> bool:
-        """Whether the first round's steps are stored, and the block of its timeout has ended in time."""
-        failed = self._history.failed
-        return self._first_round == set() and (failed is None or not failed.timeout)
-
-    def record_progress(self) -> bool:
-        """Record that the workflow has made progress, and return whether that resets the attempts now."""
-        if not self.is_first_round_over:
-            return False
-        self.is_reset_postponed = self._error is not None and self._raised.has(self._error)
-        return not self.is_reset_postponed
 
     def raise_if_exhausted(self, ending: Exception) -> None:
         """Raise Permanent if a retry would repeat the step after its last attempt. The count may have been reset."""

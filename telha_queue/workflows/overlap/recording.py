@@ -5,7 +5,10 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
+from telha_queue.tasks.job import Job
+from telha_queue.workflows.checkpoints import Checkpoints
 from telha_queue.workflows.inputs import Call
+from telha_queue.workflows.overlap.attempts import Attempts
 from telha_queue.workflows.overlap.calls import MAIN_ID, FlowCall
 from telha_queue.workflows.overlap.equal_calls import TELL_APART
 from telha_queue.workflows.overlap.stretch import StretchReplay
@@ -26,8 +29,10 @@ class RecordingReplay(StretchReplay):
     """The stored step of that call, in a stretch."""
     stores_events = True
     """False once a timer has expired in a run that is ending."""
-    _is_reset_due = False
-    """Whether the steps that the run has stored would have reset the attempts, but for a timeout that has now ended."""
+
+    def __init__(self, job: Job, checkpoints: Checkpoints, **options: bool) -> None:
+        super().__init__(job, checkpoints, **options)
+        self._attempts = Attempts(job, self._history, self.raised)
 
     def _find(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
         caller, step, self.assigned = self.caller, self.assigned, None
@@ -52,9 +57,7 @@ class RecordingReplay(StretchReplay):
         self._last_number = max(self._last_number, self._highest)
         if step_type != "step" and self.open_step is not None:
             raise self._open_step_mismatch(f"reached {step_type} {call.name!r}")
-        if not self.resets_attempts and (self._is_reset_due or not self.is_in_stretch):  # it has attempts of its own
-            self.resets_attempts, self._is_reset_due = True, False
-            self.job._write_rows([], resets_attempts=True)
+        self._attempts.before_new_step(is_in_stretch=self.is_in_stretch)
         if step_type == "step" and self.is_in_stretch:  # it gets its number and its events when it ends
             return self._create(step_type, call.name, digest, arguments)
         events = () if step_type == "restart" else self._take_events(FEW_EVENTS)
