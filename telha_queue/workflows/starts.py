@@ -49,26 +49,23 @@ def start(replay: Replay, step_type: str, name: str, spec: JobSpec) -> UUID:
     replay.raise_stored(step)
     with replay.halting():
         if step_type == "defer":
-            replay.defer_counts[name, step.input] += 1
             if step.value or step.generation:
                 _reject_retry(workflow, step)
             step = step._replace(retry_event=last_retry(workflow))
         try:
             job_id = UUID(json.loads(step.value)) if step.value else _enqueue(replay, step, scope, spec).job_id
-        except BacklogFull:
-            failure = None  # the call is repeated once there is room
-        except (IdempotencyConflict, UniqueConflict, JobNotFound) as error:
+        except (BacklogFull, IdempotencyConflict, UniqueConflict, JobNotFound) as error:
             failure = error
         else:
+            if step_type == "defer":
+                replay.defer_counts[name, step.input] += 1
             if step.ended_at is None:
                 replay.end(step, value=json.dumps(str(job_id)).encode())
             return job_id
-    if failure is None:
-        if step_type == "defer":  # this run may repeat the call
-            replay.defer_counts[name, step.input] -= 1
-        replay.on_backlog_full(step)
-    replay.fail(step, failure)
     try:
+        if isinstance(failure, BacklogFull):
+            replay.on_backlog_full(step)
+        replay.fail(step, failure)
         raise failure
     finally:
         del failure  # its traceback refers to this frame
@@ -91,7 +88,7 @@ def _enqueue(replay: Replay, step: Step, scope: Scope, spec: JobSpec) -> JobReco
         spec = spec._replace(headers={**headers, _STARTED_HEADER: "1"})
     row = None
     if step.type == "defer":
-        identity = step.name, step.input, spec.group, replay.defer_counts[step.name, step.input]
+        identity = step.name, step.input, spec.group, replay.defer_counts[step.name, step.input] + 1
         row = replay.rows.deferred + bytes.fromhex(value_digest(identity))  # a round before a restart may have it
         job = replay.queue.get_by_idempotency_key(scope, same.decode()) if (same := replay.rows.get(row)) else None
         if job is not None and job.state is JobState.PENDING:
