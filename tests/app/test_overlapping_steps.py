@@ -180,13 +180,11 @@ def test_output_after_a_step_that_has_saved_a_checkpoint_and_failed_is_emitted_a
 
 @pytest.mark.quick
 def test_output_around_a_gather_whose_error_is_withdrawn_appears_once(app):
-    errors = {"child": [Permanent()], "step": [KeyError()]}
+    calls = Calls(child=[Permanent()], step=[KeyError()])
 
-    def work(name: str) -> None:
-        if errors[name]:
-            raise errors[name].pop()
-
-    child = app.task(work)
+    @app.task
+    def child(name: str) -> None:
+        calls(name)
 
     @app.workflow(output=str)
     async def report(flow):
@@ -196,7 +194,7 @@ def test_output_around_a_gather_whose_error_is_withdrawn_appears_once(app):
 
         await asyncio.wait([gathering := asyncio.create_task(gather())])
         flow.job.emit("after")
-        await asyncio.wait([stepping := asyncio.create_task(flow.step("step", work, "step"))])
+        await asyncio.wait([stepping := asyncio.create_task(flow.step("step", calls, "step"))])
         await asyncio.gather(gathering, stepping)
 
     with app.testing():
