@@ -35,7 +35,15 @@ from telha_queue.workflows.children import (
 from telha_queue.workflows.control import RECHECK_SECS, SAMPLE_HEADER, wake_after, wake_after_children, watch
 from telha_queue.workflows.inputs import DIGEST_BYTES, child_digest, match_children, value_digest
 from telha_queue.workflows.layouts import spec_call
-from telha_queue.workflows.replay import DETERMINISM_HINT, POLL_SECS, InvalidStep, Replay, StepMismatch, Suspended
+from telha_queue.workflows.replay import (
+    DETERMINISM_HINT,
+    POLL_SECS,
+    InvalidStep,
+    Replay,
+    StepMismatch,
+    Suspended,
+    may_have_rows,
+)
 from telha_queue.workflows.shared_children import SharedChildren
 from telha_queue.workflows.steps import Step, last_retry
 from telha_queue.workflows.waits import deadline_of
@@ -83,6 +91,7 @@ class Gather:
             is_new = not self.step.generation
             self._match(specs, digests)
             if is_new:
+                self._delete_earlier_results()
                 self._start_and_suspend()
             if self.step.ended_at is not None or (failure := self._advance()) is None:
                 return self._values()
@@ -106,6 +115,12 @@ class Gather:
             raise StepMismatch(f"the children of {self._label} have changed and moved; {DETERMINISM_HINT}")
         self._indexes = indexes
         self._specs, self._digests = [specs[each] for each in indexes], [digests[each] for each in indexes]
+
+    def _delete_earlier_results(self) -> None:
+        """A failed gather that a retry has not resumed may have left its results under this number."""
+        replay = self._replay
+        if may_have_rows(replay.job):
+            replay.delete_rows(key for key, _ in replay.rows.scan(replay.rows.results(self.step.number)))
 
     def _load(self, children: int) -> None:
         rows, step = self._replay.rows, self.step
@@ -351,7 +366,7 @@ class Gather:
         wake = wake_after(parent)._replace(depends_on=[last], headers={SAMPLE_HEADER: "1"} if others else None)
         with suppress(BacklogFull, InvalidArgument):  # the general path names an invalid child by its position
             with replay.releasing(self._recheck_secs()) as tx:
-                tx.extend(parent, resets_attempts=replay.children_reset_attempts)
+                tx.extend(parent, resets_attempts=replay.gather_resets_attempts)
                 tx.enqueue_many(parent.scope, others)  # a list without dependencies is validated in compiled code
                 tx.enqueue_many(parent.scope, [last, wake, watch(parent, step)])
                 self._put_digests(tx, step, positions)

@@ -1,10 +1,13 @@
 """A failed gather that a retry cannot resume starts afresh, and leaves nothing behind that could mislead the retry."""
 
 import asyncio
+from contextlib import suppress
+from itertools import count
 
 import pytest
 
-from telha_queue.errors import JobFailed
+from telha_queue import JobState
+from telha_queue.errors import JobFailed, StorageFull
 from telha_queue.worker import Permanent
 from telha_queue.workflows import ChildFailed
 from tests.output_events import surviving
@@ -74,3 +77,47 @@ def test_gather_does_not_receive_the_results_of_a_deleted_one_with_its_number(ap
             (run := report.enqueue()).result(86_400)
         run.retry()
         assert run.result(86_400) == [["own 1", "own 2"], ["good", "bad"]]
+
+
+@pytest.mark.parametrize("fault", ["kill", "full disk"])
+@pytest.mark.parametrize("failing_write", range(5, 10))
+def test_fault_while_a_failed_gather_is_withdrawn_changes_neither_results_nor_output(
+    app, monkeypatch, fault, failing_write
+):
+    calls, names, writes = Calls(b=[Permanent()], step=[KeyError()]), ["a", "b"], count(1)
+    work = declare_child(app, calls)
+
+    @app.workflow(output=str)
+    async def report(flow):
+        async def children():
+            flow.job.emit("starting")
+            order = [*names]
+            return dict(zip(order, await flow.gather("children", [*map(work.spec, order)]), strict=True))
+
+        async def later():
+            await asyncio.sleep(0.05)  # sleep: ends after the gather, which suspends the workflow at once
+            await flow.step("step", calls, "step")
+
+        outcomes = await asyncio.gather(children(), later(), return_exceptions=True)
+        for error in (each for each in outcomes if isinstance(each, Exception)):
+            raise error
+        return outcomes[0]
+
+    def transact_with_fault(*args, **kwargs):
+        record = queue.find(run.job_id)
+        if record.state is JobState.LEASED and next(writes) == failing_write:
+            names.reverse()  # as a set does in another process
+            if fault == "full disk":
+                raise StorageFull("full", outcome="unknown")
+            queue.reclaim(record)
+        return transact(*args, **kwargs)
+
+    with app.testing() as queue:
+        run, transact = report.enqueue(), queue._engine.transact
+        monkeypatch.setattr(queue._engine, "transact", transact_with_fault)
+        with suppress(JobFailed):
+            run.result(86_400)
+        if queue.find(run.job_id).state is JobState.DEAD:
+            run.retry()
+        assert (run.result(86_400), names) == ({"a": "a", "b": "b"}, ["b", "a"])
+        assert surviving(run.output()) == ["starting"]

@@ -1,6 +1,6 @@
 """Keeps a branch that goes on storing steps from giving a failed step or timeout unlimited attempts.
 
-A stored step resets the job's attempts, unless it is spared or its own error is unhandled.
+A stored step resets the job's attempts, unless its own error is unhandled or its task had been cancelled.
 
 In a retry, the steps of a stretch reset the attempts only once the *first round* is over. That consists of the
 step or timeout that has failed, and of the steps that are in progress when the first one ends, because any of those may
@@ -38,25 +38,25 @@ class Attempts:
         """The new error of the failed step, if that has attempts left."""
         self._final_error: Exception | None = None
         """The error of its last attempt."""
-        self.is_withholding = False
-        """Whether the step that was stored last has not reset the attempts."""
-        self._waits_for_handling = False
+        self.skips_reset = False
+        """True if the most recent step does not reset the attempts."""
+        self._is_reset_postponed = False
         """Whether a step would have reset them, had that new error been handled."""
-        self._has_passed_timeout = False
+        self._has_block_ended = False
         """Whether the first round has ended with the block of its timeout, and not with a step."""
 
     def on_ended(self, step: Step, error: Exception | None, begun: set[FlowCall], *, is_in_stretch: bool) -> None:
-        """Decide whether a step that is about to be stored resets the attempts. `begun` are the calls beside it."""
-        self.is_withholding = step.spared or (error is not None and self._raised.has(error))
+        """Set `skips_reset` for a step that is about to be stored. `begun` holds the other calls in progress."""
+        self.skips_reset = step.spared or (error is not None and self._raised.has(error))
         if not (is_in_stretch and self._job.record.attempts):
             return
-        self._remove_from_first_round(step, error, begun)
-        if self.is_withholding or not self._is_first_round_over:
-            self.is_withholding = True
-        else:
-            self.is_withholding = self._waits_for_handling = self._error is not None and self._raised.has(self._error)
+        self._update_first_round(step, error, begun)
+        if not self._is_first_round_over:
+            self.skips_reset = True
+        elif not self.skips_reset:
+            self.skips_reset = self._is_reset_postponed = self._error is not None and self._raised.has(self._error)
 
-    def _remove_from_first_round(self, step: Step, error: Exception | None, begun: set[FlowCall]) -> None:
+    def _update_first_round(self, step: Step, error: Exception | None, begun: set[FlowCall]) -> None:
         failed, key = self._history.failed, key_of(step)
         failed_keys = () if failed is None or failed.is_marker else (key_of(failed),)
         if self._first_round is None:
@@ -69,7 +69,7 @@ class Attempts:
         """Record that an event is cancelled. If it is the timeout that has failed, its block has ended in time."""
         if (failed := self._history.failed) is not None and failed.timeout == key:
             self._history.failed = failed._replace(timeout=0)
-            self._has_passed_timeout = self._is_first_round_over
+            self._has_block_ended = self._is_first_round_over
 
     @property
     def _is_first_round_over(self) -> bool:
@@ -78,21 +78,25 @@ class Attempts:
         return self._first_round == set() and (failed is None or not failed.timeout)
 
     def before_new_step(self, *, is_in_stretch: bool) -> None:
-        """Give a step after the stretch, or after the block of the timeout, attempts of its own. May block."""
-        if self.is_withholding and (self._has_passed_timeout or not is_in_stretch):
-            self.is_withholding = self._has_passed_timeout = False
+        """Apply a skipped reset once the stretch has ended, or the timeout's block has ended in time. May block."""
+        if self.skips_reset and (self._has_block_ended or not is_in_stretch):
+            self.skips_reset = self._has_block_ended = False
             self._job._write_rows([], resets_attempts=True)
 
     def before_retry(self) -> None:
-        """Give a step whose error is retried attempts of its own, if only another's error prevents that. May block."""
-        if self._waits_for_handling and self._job.record.attempts:
+        """Apply a postponed reset before a step's error is retried, so that the step gets all attempts. May block."""
+        if self._is_reset_postponed and self._job.record.attempts:
             self._job._write_rows([], resets_attempts=True)
 
     @property
-    def are_reset_by_children(self) -> bool:
-        """Whether a gather's progress counts. Each retry for an unhandled error may start that gather afresh."""
+    def gather_resets_attempts(self) -> bool:
+        """Whether a gather's progress resets the attempts.
+
+        After a failure other than a crash, it does not while an error is unhandled. Each retry for that error could
+        start the gather afresh, and so the attempts would never run out.
+        """
         has_failed = self._job.record.attempts > self._job.record.crashes
-        return not (self.is_withholding or (has_failed and self._raised))
+        return not (self.skips_reset or (has_failed and self._raised))
 
     def forget_failure(self) -> None:
         """Record that the run, or the stretch in which the last one failed, has ended."""

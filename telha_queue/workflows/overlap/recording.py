@@ -97,10 +97,10 @@ class RecordingReplay(StretchReplay):
 
     def _store_markers(self, name: str, events: tuple[int, ...]) -> None:
         for start in range(0, len(events), self._events_per_row):
-            self._store_marker(name, events=events[start : start + self._events_per_row])
+            self._store_marker(name, events[start : start + self._events_per_row])
 
-    def _store_marker(self, name: str, **fields: Any) -> None:
-        marker, row = self._marker(number := self._last_number + 1, name, **fields)
+    def _store_marker(self, name: str, events: tuple[int, ...]) -> None:
+        marker, row = self._marker(number := self._last_number + 1, name, events=events)
         self.job._retrying(partial(self.job._write_rows, [(self.rows.step(number), row)]))
         self._history.remember(marker, len(row))
         self._last_number = self._highest = number

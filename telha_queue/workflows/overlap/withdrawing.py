@@ -37,15 +37,18 @@ class WithdrawingReplay(RecordingReplay):
         # The keys of a gather's children have its number, so it can go on only under that one.
         resumes = shown is not None and shown in lost and (not shown.children or shown.number == self._last_number + 1)
         lost = lost[1:] if resumes else lost
-        for step in lost:  # another gather may get its number
-            self.delete_rows(key for key, _ in self.rows.scan(self.rows.results(step.number)))
-        self._delete_steps(steps)
+        # A row that has made output final is deleted in the same write that stores its replacement.
+        rows = self._deletions(sorted(steps, key=lambda step: step.type != "step"))
         if resumes:  # no marker must take its number
-            self._show_failure(shown, timer)
-        self._keep_checksums(lost)
+            rows.update(self._failure_rows(shown, timer))
+        elif replaced in lost:
+            rows[self.rows.open_step] = None
+        rows.update(self._checksum_rows(lost))
+        for batch in batches(rows.items(), lambda pair: len(pair[1] or b"")):
+            self.job._write_rows(batch)
         self._withdraw_timers(timers)
         if not resumes and (shown is not None or not held):  # last, so that a retry from the failure keeps the markers
-            self._show_failure(shown, timer, is_lost=shown in lost)
+            self.job._write_rows(self._failure_rows(shown, timer, is_lost=shown in lost))
 
     def _rewind_over(self, numbers: set[int]) -> None:
         """Set `_last_number` to that of the last step that is not among these."""
@@ -53,15 +56,14 @@ class WithdrawingReplay(RecordingReplay):
         while self._last_number in numbers:
             self._last_number -= 1
 
-    def _delete_steps(self, steps: list[Step]) -> None:
-        """Keep their events if stored steps follow, because the order of those may depend on them."""
-        rows = []
+    def _deletions(self, steps: list[Step]) -> dict[bytes, bytes | None]:
+        """Return the rows that delete steps. A marker keeps their events if the order of later steps may need them."""
+        rows = {}
         for step in steps:
             is_needed = step.events and step.number < self._last_number
             row = self._marker(step.number, BEFORE_GAP, events=step.events)[1] if is_needed else None
-            rows.append((self.rows.step(step.number), row))
-        for batch in batches(rows, lambda pair: len(pair[1] or b"")):
-            self.job._write_rows(batch)
+            rows[self.rows.step(step.number)] = row
+        return rows
 
     def _withdraw_timers(self, timers: list[int]) -> None:
         """Store a marker for those that a replay would fire. Most timeouts end the run before a step can store them."""
@@ -73,15 +75,17 @@ class WithdrawingReplay(RecordingReplay):
                 stored.update(step.events)
         self._store_markers(WITHDRAWN, tuple(sorted(stored.intersection(timers))))
 
-    def _keep_checksums(self, steps: list[Step]) -> None:
-        """Store a marker for the output that deleted steps have made final, which a retry must not repeat."""
-        if emitted := "".join(step.emitted for step in steps):
-            self._store_marker(
-                "asyncio output before a retry", emitted=emitted, output=max(each.output for each in steps)
-            )
+    def _checksum_rows(self, steps: list[Step]) -> list[tuple[bytes, bytes]]:
+        """Return a marker for the output that deleted steps have made final, which a retry must not repeat."""
+        if not (emitted := "".join(step.emitted for step in steps)):
+            return []
+        number = self._last_number = self._last_number + 1
+        position = max(step.output for step in steps)
+        _, row = self._marker(number, "asyncio output before a retry", emitted=emitted, output=position)
+        return [(self.rows.step(number), row)]
 
-    def _show_failure(self, step: Step | None, timer: int, *, is_lost: bool = False) -> None:
-        """Tell operators and the next run which step or timeout has failed, after the steps that remain stored."""
+    def _failure_rows(self, step: Step | None, timer: int, *, is_lost: bool = False) -> list[tuple[bytes, bytes]]:
+        """Return the open row that shows which step or timeout has failed, after the steps that remain stored."""
         number = self._last_number = self._last_number + 1
         if step is None:
             step = Step(number, "step", "asyncio timeout", self.queue.now_us(), error="TimeoutError", is_marker=True)
@@ -89,8 +93,7 @@ class WithdrawingReplay(RecordingReplay):
             step = Step(number, "step", step.name, step.started_at, error=step.error, is_marker=True)
         else:
             step = step._replace(number=number, ended_at=None, exception=None, events=(), is_marker=False, output=0)
-        with self.writing() as tx:
-            self.put_open(tx, step._replace(timeout=timer))
+        return self.open_rows(step._replace(timeout=timer))
 
 
 def _events_before(step: Step, error: Exception) -> tuple[int, ...]:
