@@ -88,7 +88,8 @@ def _enqueue(replay: Replay, step: Step, scope: Scope, spec: JobSpec) -> JobReco
         spec = spec._replace(headers={**headers, _STARTED_HEADER: "1"})
     row = None
     if step.type == "defer":
-        identity = step.name, step.input, spec.group, replay.defer_counts[step.name, step.input] + 1
+        ordinal = replay.defer_counts[step.name, step.input] + 1
+        identity = step.name, step.input, spec.group, ordinal
         row = replay.rows.deferred + bytes.fromhex(value_digest(identity))  # a round before a restart may have it
         job = replay.queue.get_by_idempotency_key(scope, same.decode()) if (same := replay.rows.get(row)) else None
         if job is not None and job.state is JobState.PENDING:

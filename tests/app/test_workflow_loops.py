@@ -1,10 +1,12 @@
 """`flow.restart`, and what an endless workflow leaves behind."""
 
+from uuid import UUID
+
 import pytest
 
 from telha_queue import App, AsyncFlow, Flow, JobSpec, JobState
 from telha_queue.data import STEPS_FAMILY
-from telha_queue.errors import InvalidArgument, JobFailed
+from telha_queue.errors import InvalidArgument, JobFailed, JobNotFound
 from telha_queue.model.workflow_rows import Rows
 from telha_queue.testing import run_due
 from telha_queue.worker import Permanent
@@ -72,6 +74,29 @@ def test_restart_leaves_only_its_arguments(app, monkeypatch, is_interrupted):
     with app.testing():
         assert loop.enqueue([]).result(3600) == [1, 0.5, 0.25]
         assert len(app.queue.data(STEPS_FAMILY).scan()) == 1
+
+
+@pytest.mark.quick
+def test_defer_that_has_failed_does_not_make_a_later_round_defer_again(app):
+    calls = []
+
+    @app.task
+    def clean_up() -> None:
+        calls.append("clean up")
+
+    @app.workflow
+    async def loop(flow, is_first: bool):
+        if is_first:
+            with pytest.raises(JobNotFound):
+                await flow.defer("clean up", clean_up.spec()._replace(depends_on=[UUID(int=5)]))
+        await flow.defer("clean up", clean_up.spec())
+        if is_first:
+            await flow.restart(loop.spec(False))
+
+    with app.testing() as queue:
+        loop.enqueue(True).result(3600)
+        queue.advance(3600)
+    assert calls == ["clean up"]
 
 
 @pytest.mark.quick
