@@ -117,7 +117,7 @@ class Gather:
         self._specs, self._digests = [specs[each] for each in indexes], [digests[each] for each in indexes]
 
     def _delete_earlier_results(self) -> None:
-        """A failed gather that a retry has not resumed may have left its results under this number."""
+        """A worker that has died while it deleted a failed gather may have left its results under this number."""
         replay = self._replay
         if may_have_rows(replay.job):
             replay.delete_rows(key for key, _ in replay.rows.scan(replay.rows.results(self.step.number)))

@@ -7,7 +7,9 @@ from itertools import count
 import pytest
 
 from telha_queue import JobState
+from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import JobFailed, StorageFull
+from telha_queue.model.workflow_rows import RowKeys, Rows
 from telha_queue.worker import Permanent
 from telha_queue.workflows import ChildFailed
 from tests.output_events import surviving
@@ -77,6 +79,39 @@ def test_gather_does_not_receive_the_results_of_a_deleted_one_with_its_number(ap
             (run := report.enqueue()).result(86_400)
         run.retry()
         assert run.result(86_400) == [["own 1", "own 2"], ["good", "bad"]]
+
+
+def test_new_gather_deletes_results_that_were_left_under_its_number(app):
+    work = declare_child(app, Calls())
+
+    @app.workflow
+    async def report(flow):
+        await flow.sleep("pause", 1)
+        return await flow.gather("children", [work.spec("own")])
+
+    with app.testing() as queue:
+        run = report.enqueue()
+        with queue.transaction() as tx:
+            tx.put(STEPS_FAMILY, RowKeys(app.scope.key, run.job_id).result(2, 0), b'"stale"')
+        assert run.result(3600) == ["own"]
+
+
+def test_failed_gather_that_a_retry_starts_afresh_leaves_no_results(app):
+    """A worker of 0.7.0 would give them to the next gather."""
+    calls = Calls(bad=[Permanent()], step=[Permanent()])
+    work = declare_child(app, calls)
+
+    @app.workflow
+    async def report(flow):
+        step = flow.step("step", calls, "step")
+        gather = flow.gather("children", [work.spec("good"), work.spec("bad")])
+        raise (await asyncio.gather(step, gather, return_exceptions=True))[0]
+
+    with app.testing() as queue:
+        with pytest.raises(JobFailed):
+            (run := report.enqueue()).result(3600)
+        rows = Rows(queue, app.scope, run.job_id)
+        assert (sorted(calls), [*rows.scan(rows.results(2))]) == (["bad", "good", "step"], [])
 
 
 @pytest.mark.parametrize("fault", ["kill", "full disk"])

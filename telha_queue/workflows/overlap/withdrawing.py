@@ -37,7 +37,7 @@ class WithdrawingReplay(RecordingReplay):
         # The keys of a gather's children have its number, so it can go on only under that one.
         resumes = shown is not None and shown in lost and (not shown.children or shown.number == self._last_number + 1)
         lost = lost[1:] if resumes else lost
-        # A row that has made output final is deleted in the same write that stores its replacement.
+        # Gathers and waits come last, so that the write that deletes one also stores the output that it has made final.
         rows = self._deletions(sorted(steps, key=lambda step: step.type != "step"))
         if resumes:  # no marker must take its number
             rows.update(self._failure_rows(shown, timer))
@@ -46,6 +46,8 @@ class WithdrawingReplay(RecordingReplay):
         rows.update(self._checksum_rows(lost))
         for batch in batches(rows.items(), lambda pair: len(pair[1] or b"")):
             self.job._write_rows(batch)
+        for step in lost:  # another gather may get its number
+            self.delete_rows(key for key, _ in self.rows.scan(self.rows.results(step.number)))
         self._withdraw_timers(timers)
         if not resumes and (shown is not None or not held):  # last, so that a retry from the failure keeps the markers
             self.job._write_rows(self._failure_rows(shown, timer, is_lost=shown in lost))
