@@ -117,10 +117,9 @@ class Gather:
         self._specs, self._digests = [specs[each] for each in indexes], [digests[each] for each in indexes]
 
     def _delete_earlier_results(self) -> None:
-        """A worker that has died while it deleted a failed gather may have left its results under this number."""
-        replay = self._replay
-        if may_have_rows(replay.job):
-            replay.delete_rows(key for key, _ in replay.rows.scan(replay.rows.results(self.step.number)))
+        """An interrupted withdrawal of a failed gather may have left its results under this number."""
+        if may_have_rows(self._replay.job):
+            self._replay.delete_results(self.step.number)
 
     def _load(self, children: int) -> None:
         rows, step = self._replay.rows, self.step

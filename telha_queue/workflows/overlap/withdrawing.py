@@ -46,8 +46,8 @@ class WithdrawingReplay(RecordingReplay):
         rows.update(self._checksum_rows(lost))
         for batch in batches(rows.items(), lambda pair: len(pair[1] or b"")):
             self.job._write_rows(batch)
-        for step in lost:  # another gather may get its number
-            self.delete_rows(key for key, _ in self.rows.scan(self.rows.results(step.number)))
+        for step in lost:  # a worker of 0.7.0 would give these results to the next gather with the same number
+            self.delete_results(step.number)
         self._withdraw_timers(timers)
         if not resumes and (shown is not None or not held):  # last, so that a retry from the failure keeps the markers
             self.job._write_rows(self._failure_rows(shown, timer, is_lost=shown in lost))
