@@ -49,6 +49,7 @@ cdef class JobBase:
     cdef public object _workflow
     cdef public object _output
     cdef public int64_t _confirmed_us
+    cdef public int64_t _earlier_failures
 
     def __init__(self, JobRecord record not None, queue=None, task=None):
         self.record, self._queue, self._task = record, queue, task

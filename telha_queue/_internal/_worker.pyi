@@ -67,6 +67,8 @@ class JobBase:
     _lost: Any
     _confirmed_us: int
     """The queue's time before the last read that found the lease current, or 0. Any thread may set it."""
+    _earlier_failures: int
+    """How often a workflow's failing step or timeout has failed before this attempt, if the workflow has counted it."""
     _resources: Any
     _workflow: Any
     """The `Replay` of a running workflow."""

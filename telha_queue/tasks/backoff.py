@@ -39,10 +39,10 @@ class Backoff:
 def with_backoff(outcome: Outcome, job: Job, jitter: float = 0) -> Outcome:
     """Give a retryable failure without a delay its task's backoff, lengthened by the fraction `jitter`.
 
-    It reads the attempts from `job.record`, which a workflow replaces after each stored step.
+    It uses `job.attempt`, which a workflow changes, and which can then exceed the engine's count.
     """
     backoff: Backoff | None = job._task.limits.backoff
-    if not (backoff or jitter) or not isinstance(outcome, Failed):
+    if not (backoff or jitter or job._earlier_failures) or not isinstance(outcome, Failed):
         return outcome
     if not outcome.retryable or outcome.delay_secs is not None:
         return outcome

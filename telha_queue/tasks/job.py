@@ -260,7 +260,7 @@ class Job(JobBase):
     @property
     def attempt(self) -> int:
         """The attempt number, starting at 1."""
-        return self.record.attempts + 1
+        return max(self.record.attempts, self._earlier_failures) + 1
 
     @property
     def is_last_attempt(self) -> bool:
@@ -490,7 +490,7 @@ class Job(JobBase):
 
     def _on_rows_written(self, written: JobRecord, has_reset_attempts: bool) -> None:
         if has_reset_attempts:  # otherwise the record may be abridged
-            self.record = written
+            self.record, self._earlier_failures = written, 0
         self._report_progress(None)
 
     def _write_rows(self, rows: StepRows, *, resets_attempts: bool = False) -> None:

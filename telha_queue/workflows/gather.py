@@ -365,7 +365,7 @@ class Gather:
         wake = wake_after(parent)._replace(depends_on=[last], headers={SAMPLE_HEADER: "1"} if others else None)
         with suppress(BacklogFull, InvalidArgument):  # the general path names an invalid child by its position
             with replay.releasing(self._recheck_secs()) as tx:
-                tx.extend(parent, resets_attempts=replay.gather_resets_attempts)
+                tx.extend(parent, resets_attempts=True)
                 tx.enqueue_many(parent.scope, others)  # a list without dependencies is validated in compiled code
                 tx.enqueue_many(parent.scope, [last, wake, watch(parent, step)])
                 self._put_digests(tx, step, positions)

@@ -48,7 +48,7 @@ def test_retry_does_not_report_the_children_as_purged(app, method):
             raise error
 
     with app.testing():
-        with pytest.raises(JobFailed, match="attempts: RuntimeError"):
+        with pytest.raises(JobFailed, match=r"RuntimeError; step 'children' has reached max_attempts"):
             (run := report.enqueue()).result(86_400)
         assert (set(reasons), surviving(run.output())) == ({"not_retryable"}, ["starting"])
 
@@ -93,7 +93,7 @@ def test_new_gather_deletes_results_that_were_left_under_its_number(app):
         run = report.enqueue()
         with queue.transaction() as tx:
             tx.put(STEPS_FAMILY, RowKeys(app.scope.key, run.job_id).result(2, 0), b'"stale"')
-        assert run.result(3600) == ["own"]
+        assert (run.result(3600), run.steps()[1].number) == (["own"], 2)
 
 
 def test_failed_gather_that_a_retry_starts_afresh_leaves_no_results(app):
@@ -111,11 +111,11 @@ def test_failed_gather_that_a_retry_starts_afresh_leaves_no_results(app):
         with pytest.raises(JobFailed):
             (run := report.enqueue()).result(3600)
         rows = Rows(queue, app.scope, run.job_id)
-        assert (sorted(calls), [*rows.scan(rows.results(2))]) == (["bad", "good", "step"], [])
+        assert (sorted(calls), [*rows.scan(rows.prefix + b"r")]) == (["bad", "good", "step"], [])
 
 
 @pytest.mark.parametrize("fault", ["kill", "full disk"])
-@pytest.mark.parametrize("failing_write", range(5, 10))
+@pytest.mark.parametrize("failing_write", range(5, 12))
 def test_fault_while_a_failed_gather_is_withdrawn_changes_neither_results_nor_output(
     app, monkeypatch, fault, failing_write
 ):

@@ -25,6 +25,7 @@ from tests.compat import (
     stored_early,
     stored_emitted,
     stored_export,
+    stored_failure_counts,
     stored_gap,
     stored_order,
     stored_output,
@@ -38,6 +39,7 @@ from tests.compat.stored_queue import ACME, CONFIG, STORED
 from tests.compat.stored_workflows import declare, declare_interrupted
 from tests.output_events import surviving
 from tests.owners import end_owners
+from tests.polling import wait_until
 
 
 @pytest.fixture
@@ -214,6 +216,14 @@ def test_stored_marker_keeps_the_output_of_a_deleted_gather(app):
     for _ in range(3):
         run_due(app.queue, app.tasks)
     assert (handle.result(0), surviving(handle.output())) == ([1], ["starting"])
+
+
+@pytest.mark.parametrize("app", ["format_1_failure_counts"], indirect=True)
+def test_stored_count_of_failures_is_continued(app):
+    record = app.queue.list(ACME, kinds="watch")[0]
+    handle = stored_failure_counts.declare(app, attempts := []).handle(record.job_id)
+    wait_until(lambda: run_due(app.queue, app.tasks) and handle.record().state is JobState.DEAD)
+    assert (record.attempts, attempts) == (1, [3])
 
 
 @pytest.mark.parametrize("app", ["format_1_row_keys"], indirect=True)

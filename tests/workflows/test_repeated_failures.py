@@ -118,13 +118,14 @@ def test_gather_that_fails_beside_a_step_does_not_give_it_more_attempts(queue, c
         raise (await asyncio.gather(step, gather, return_exceptions=True))[0]
 
     record = finish(Run(queue, flow_function, work, max_attempts=3), clock)
-    assert (record.dead_reason, calls.count("step")) == ("attempts", 3)
+    assert (record.state, calls.count("step")) == (JobState.DEAD, 3)
+    assert "has reached max_attempts" in record.last_error
 
 
-@pytest.mark.parametrize("has_error", [True, False])
-def test_crashes_do_not_use_up_the_attempts_of_a_gather_that_advances(queue, clock, has_error):
+@pytest.mark.parametrize("classes", [[], [Flaky], [ConnectionError, Flaky]])
+def test_crashes_do_not_use_up_the_attempts_of_a_gather_that_advances(queue, clock, classes):
     """The step's error is unhandled for as long as the gather waits."""
-    calls = Calls(step=[Flaky()] if has_error else [])
+    calls = Calls(step=[each() for each in classes])
     work = task("work", codec=JSON, keeps_result=True)(lambda _job, number: number)
 
     async def flow_function(flow):
@@ -134,13 +135,15 @@ def test_crashes_do_not_use_up_the_attempts_of_a_gather_that_advances(queue, clo
         return await flow.step("report", sum, outcomes[1])
 
     (run := Run(queue, flow_function, work, max_attempts=2)).run(tasks=[])
+    clock.advance(3600)
+    run.run(tasks=[])
     for number in range(4):
         clock.advance(RECHECK_SECS)
         crash(queue, "flow")
         queue.complete(queue.lease_next(ACME, kinds="work", worker_id="w"), result=b"%d" % number)
         clock.advance(3600)
         assert run.run(tasks=[]).attempts == 0
-    assert (run.result(), calls) == (6, ["step"])
+    assert (run.result(), calls) == (6, ["step"] * max(len(classes), 1))
 
 
 def test_other_failure_is_retried_after_a_step_has_caught_its_last_error(queue, clock):
@@ -187,18 +190,17 @@ def test_workflow_may_release_itself_after_the_last_attempt_of_a_step(queue, clo
     assert (finish(Run(queue, flow_function, max_attempts=2), clock).state, calls) == (JobState.COMPLETED, [*"aaa"])
 
 
-def test_error_that_is_handled_after_a_pause_lets_later_steps_reset_the_attempts(queue, clock):
-    calls, attempts = Calls(a=[ConnectionError(), Flaky()]), []
+def test_step_after_an_error_that_is_handled_late_has_attempts_of_its_own(queue, clock):
+    calls = Calls(a=[ConnectionError(), Flaky()])
 
     async def flow_function(flow):
         async with asyncio.timeout(3600):
             with suppress(Flaky):
                 await beside_a_poller(flow, flow.step("fetch", calls, "a"))
-            attempts.append(flow.job.attempt)
-            await flow.step("fall back", int)
-            attempts.append(flow.job.attempt)
+            return await flow.step("fall back", lambda: flow.job.attempt)
 
-    assert (finish(Run(queue, flow_function), clock).state, attempts) == (JobState.COMPLETED, [2, 1])
+    finish(run := Run(queue, flow_function), clock)
+    assert (run.result(), calls) == (1, [*"aa"])
 
 
 def test_errors_between_steps_do_not_use_up_the_attempts_of_a_workflow_that_advances(queue, clock):

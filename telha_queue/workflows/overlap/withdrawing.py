@@ -12,8 +12,8 @@ from telha_queue.workflows.steps import Step, read_open_step, read_steps
 class WithdrawingReplay(RecordingReplay):
     """Any of its methods may block."""
 
-    def _withdraw_errors(self, error: Exception) -> None:
-        """Delete the steps and withdraw the timers of the errors that a retry must not replay."""
+    def _withdraw_errors(self, error: Exception) -> tuple[list[Step], list[int]]:
+        """Withdraw the errors that a retry must not replay. Returns the overlapping steps and the timers to repeat."""
         if any(step.overlaps and not self.raised.has(each) for step, each in self._failures.held):
             self.store_errors()  # the step that has handled one had no time to begin
         steps, timers = [], []
@@ -24,8 +24,12 @@ class WithdrawingReplay(RecordingReplay):
             elif (step := self._failures.stored_step(each)) is not None:
                 steps.append(step._replace(events=_events_before(step, each)))
                 self._failures.withdraw(each)
-        if not (steps or (timers and self.is_in_stretch)):
-            return
+        if steps or (timers and self.is_in_stretch):
+            self._withdraw(steps, timers)
+        return steps + [step for step, _ in self._failures.held if step.overlaps], timers
+
+    def _withdraw(self, steps: list[Step], timers: list[int]) -> None:
+        """Delete stored steps, withdraw timers, and show the first failure in the open row."""
         self._has_stored = False  # a test must not replay this run, which would repeat them
         held = [step for step, _ in self._failures.held]
         failed = steps + [step for step in held if step.type == "step"]
@@ -33,14 +37,14 @@ class WithdrawingReplay(RecordingReplay):
         replaced = read_open_step(self.rows) if failed and any(step.type != "step" for step in held) else None
         lost = [step for step in (*steps, replaced) if step is not None and step.type != "step"]
         self._rewind_over({step.number for step in failed + lost})
-        shown, timer = next(iter(failed), None), next(iter(timers), 0)
+        shown = next(iter(failed), None)
         # The keys of a gather's children have its number, so it can go on only under that one.
         resumes = shown is not None and shown in lost and (not shown.children or shown.number == self._last_number + 1)
         lost = lost[1:] if resumes else lost
         # Gathers and waits come last, so that the write that deletes one also stores the output that it has made final.
         rows = self._deletions(sorted(steps, key=lambda step: step.type != "step"))
         if resumes:  # no marker must take its number
-            rows.update(self._failure_rows(shown, timer))
+            rows.update(self._failure_rows(shown))
         elif replaced in lost:
             rows[self.rows.open_step] = None
         rows.update(self._checksum_rows(lost))
@@ -50,7 +54,7 @@ class WithdrawingReplay(RecordingReplay):
             self.delete_results(step.number)
         self._withdraw_timers(timers)
         if not resumes and (shown is not None or not held):  # last, so that a retry from the failure keeps the markers
-            self.job._write_rows(self._failure_rows(shown, timer, is_lost=shown in lost))
+            self.job._write_rows(self._failure_rows(shown, is_lost=shown in lost))
 
     def _rewind_over(self, numbers: set[int]) -> None:
         """Set `_last_number` to that of the last step that is not among these."""
@@ -86,7 +90,7 @@ class WithdrawingReplay(RecordingReplay):
         _, row = self._marker(number, "asyncio output before a retry", emitted=emitted, output=position)
         return [(self.rows.step(number), row)]
 
-    def _failure_rows(self, step: Step | None, timer: int, *, is_lost: bool = False) -> list[tuple[bytes, bytes]]:
+    def _failure_rows(self, step: Step | None, *, is_lost: bool = False) -> list[tuple[bytes, bytes]]:
         """Return the open row that shows which step or timeout has failed, after the steps that remain stored."""
         number = self._last_number = self._last_number + 1
         if step is None:
@@ -95,7 +99,7 @@ class WithdrawingReplay(RecordingReplay):
             step = Step(number, "step", step.name, step.started_at, error=step.error, is_marker=True)
         else:
             step = step._replace(number=number, ended_at=None, exception=None, events=(), is_marker=False, output=0)
-        return self.open_rows(step._replace(timeout=timer))
+        return self.open_rows(step)
 
 
 def _events_before(step: Step, error: Exception) -> tuple[int, ...]:

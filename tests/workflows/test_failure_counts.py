@@ -1,0 +1,169 @@
+"""A failure gets `max_attempts` and a growing backoff, although another task suspends the workflow in each attempt."""
+
+import asyncio
+from itertools import count, cycle, pairwise
+
+import pytest
+
+from telha_queue import App, JobState
+from telha_queue.data import STEPS_FAMILY
+from telha_queue.errors import JobFailed
+from telha_queue.model.workflow_rows import Rows
+from telha_queue.workflows import ChildFailed
+from tests.workflows.asyncio_programs import Flaky
+from tests.workflows.harness import ACME, Calls, Run, finish, with_timeout
+
+pytestmark = pytest.mark.quick
+
+LIMIT_SECS = 300
+
+
+async def beside_a_sleeper(flow, awaitable):
+    """Poll until the awaitable has ended, so that each attempt stores new steps and is suspended."""
+    task = asyncio.ensure_future(awaitable)
+    for number in count():
+        await flow.step("poll", int, number)
+        await flow.sleep("pause", 1)
+        if task.done():
+            break
+    return await task
+
+
+@pytest.mark.parametrize("classes", [[Flaky], [ConnectionError], [ConnectionError, Flaky], [Flaky, ConnectionError]])
+def test_step_gets_max_attempts_and_as_many_after_a_retry(classes):
+    app, attempts, times, errors = App("unused"), [], [], cycle(classes)
+
+    @app.workflow(max_attempts=4)
+    async def watch(flow) -> None:
+        async def fail():
+            attempts.append(flow.job.attempt)
+            times.append(app.queue.now_us() // 1_000_000)
+            raise next(errors)
+
+        await beside_a_sleeper(flow, flow.step("fail", fail))
+
+    with app.testing():
+        handle = watch.enqueue()
+        for rounds in 1, 2:
+            with pytest.raises(JobFailed, match="step 'fail' has reached max_attempts"):
+                handle.result(LIMIT_SECS)
+            assert attempts == [1, 2, 3, 4] * rounds
+            handle.retry()
+    assert [round(later - earlier, -1) for earlier, later in pairwise(times[:4])] == [10, 40, 160]
+
+
+@pytest.mark.parametrize("has_step", [True, False])
+def test_timeout_gets_max_attempts(queue, clock, has_step):
+    timeouts = []
+
+    async def flow_function(flow):
+        async def wait():
+            never = asyncio.Event().wait
+            try:
+                await with_timeout(flow.step("hang", never) if has_step else never(), 0.02)
+            except TimeoutError:
+                timeouts.append(None)
+                raise
+
+        waiting = asyncio.create_task(wait())
+        for number in count():
+            await flow.step("poll", asyncio.sleep, 0.03, number)
+            await flow.sleep("pause", 1)
+            if waiting.done():
+                break
+        await waiting
+
+    record = finish(Run(queue, flow_function, max_attempts=3), clock, runs=20)
+    assert (record.state, [event.transition for event in record.events].count("failed")) == (JobState.DEAD, 2)
+    assert "has reached max_attempts" in record.last_error
+
+
+@pytest.mark.parametrize("has_failing_step", [True, False])
+def test_gather_that_starts_afresh_in_each_retry_gets_max_attempts(has_failing_step):
+    app, children = App("unused"), []
+
+    @app.task(max_attempts=1)
+    def work() -> None:
+        children.append(None)
+        raise Flaky
+
+    @app.workflow(max_attempts=3)
+    async def watch(flow) -> None:
+        async def gather():
+            try:
+                await flow.gather("children", [work.spec()])
+            except ChildFailed:
+                raise Flaky from None
+
+        async def poll():
+            for number in count():
+                await asyncio.sleep(0.01)  # sleep: ends after the gather, which suspends the workflow at once
+                await flow.step("poll", int, number)
+                if gathering.done():
+                    return
+
+        gathering = asyncio.create_task(gather())
+        steps = [flow.step("fail", Calls(a=[Flaky()]), "a")] if has_failing_step else []
+        raise (await asyncio.gather(*steps, gathering, poll(), return_exceptions=True))[0]
+
+    with app.testing(), pytest.raises(JobFailed, match="has reached max_attempts"):
+        watch.enqueue().result(LIMIT_SECS)
+    assert len(children) == 3
+
+
+def test_step_whose_argument_changes_in_each_attempt_gets_max_attempts(queue, clock):
+    tokens, calls = count(), []
+
+    async def fail(token):
+        calls.append(token)
+        raise Flaky
+
+    async def flow_function(flow):
+        flow.changed("fail")
+        await beside_a_sleeper(flow, flow.step("fail", fail, next(tokens)))
+
+    assert (finish(Run(queue, flow_function, max_attempts=3), clock, runs=20).state, len(calls)) == (JobState.DEAD, 3)
+
+
+def test_each_round_after_a_restart_has_attempts_of_its_own():
+    app, calls = App("unused"), Calls(**{str(number): [Flaky(), Flaky()] for number in range(3)})
+
+    @app.workflow(max_attempts=3)
+    async def watch(flow, number: int) -> int:
+        await beside_a_sleeper(flow, flow.step("fetch", calls, str(number)))
+        if number < 2:
+            await flow.restart(watch.spec(number + 1))
+        return number
+
+    with app.testing():
+        assert (watch.enqueue(0).result(LIMIT_SECS), calls) == (2, [*"000111222"])
+
+
+def test_many_items_that_fail_once_do_not_displace_the_count_of_one_that_keeps_failing(queue, clock):
+    others = [str(number) for number in range(20)]
+    calls = Calls(bad=[ConnectionError() for _ in range(9)], **{each: [ConnectionError()] for each in others})
+
+    async def flow_function(flow):
+        async def fetch(item):
+            async with lock:
+                await flow.step("fetch", calls, item)
+
+        lock = asyncio.Lock()
+        raise (await asyncio.gather(*map(fetch, ["bad", "good", *others]), return_exceptions=True))[0]
+
+    record = finish(Run(queue, flow_function, max_attempts=3), clock, runs=40)
+    assert (record.state, calls.count("bad"), len(calls)) == (JobState.DEAD, 3, 44)
+
+
+@pytest.mark.parametrize("row", [b"\xff", b"[]", b'{"lease":1,"counts":{"a":"1"}}', b'{"lease":1,"counts":[]}'])
+def test_malformed_counts_are_ignored(queue, clock, row):
+    calls = Calls(a=[Flaky(), Flaky()])
+
+    async def flow_function(flow):
+        return await asyncio.gather(flow.step("fetch", calls, "a"), flow.step("fetch", calls, "b"))
+
+    (run := Run(queue, flow_function)).run()
+    with queue.transaction() as tx:
+        tx.put(STEPS_FAMILY, Rows(queue, ACME, run.job_id).failure_counts, row)
+    finish(run, clock)
+    assert run.result() == [*"ab"]
