@@ -39,7 +39,7 @@ class Backoff:
 def with_backoff(outcome: Outcome, job: Job, jitter: float = 0) -> Outcome:
     """Give a retryable failure without a delay its task's backoff, lengthened by the fraction `jitter`.
 
-    It uses `job.attempt`, which a workflow changes, and which can then exceed the engine's count.
+    It uses `job.attempt`, which can exceed the engine's count when a workflow's step keeps failing.
     """
     backoff: Backoff | None = job._task.limits.backoff
     if not (backoff or jitter or job._earlier_failures) or not isinstance(outcome, Failed):

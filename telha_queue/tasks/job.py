@@ -598,4 +598,4 @@ class Job(JobBase):
         return None
 
     def __repr__(self) -> str:
-        return f"<Job {self.job_id} ({self.kind}), attempt {self.record.attempts + 1}>"
+        return f"<Job {self.job_id} ({self.kind}), attempt {self.attempt}>"

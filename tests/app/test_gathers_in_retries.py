@@ -48,7 +48,7 @@ def test_retry_does_not_report_the_children_as_purged(app, method):
             raise error
 
     with app.testing():
-        with pytest.raises(JobFailed, match=r"RuntimeError; step 'children' has reached max_attempts"):
+        with pytest.raises(JobFailed, match=r"not_retryable: .*RuntimeError; step 'children' has reached max_attempts"):
             (run := report.enqueue()).result(86_400)
         assert (set(reasons), surviving(run.output())) == ({"not_retryable"}, ["starting"])
 

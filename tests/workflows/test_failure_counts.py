@@ -54,27 +54,19 @@ def test_step_gets_max_attempts_and_as_many_after_a_retry(classes):
 
 @pytest.mark.parametrize("has_step", [True, False])
 def test_timeout_gets_max_attempts(queue, clock, has_step):
-    timeouts = []
-
     async def flow_function(flow):
-        async def wait():
-            never = asyncio.Event().wait
-            try:
-                await with_timeout(flow.step("hang", never) if has_step else never(), 0.02)
-            except TimeoutError:
-                timeouts.append(None)
-                raise
-
-        waiting = asyncio.create_task(wait())
+        never = asyncio.Event().wait
+        waiting = asyncio.create_task(with_timeout(flow.step("hang", never) if has_step else never(), 0.02))
         for number in count():
-            await flow.step("poll", asyncio.sleep, 0.03, number)
+            await flow.step("poll", asyncio.sleep, 0.03, number)  # sleep: outlasts the timeout
             await flow.sleep("pause", 1)
             if waiting.done():
                 break
         await waiting
 
     record = finish(Run(queue, flow_function, max_attempts=3), clock, runs=20)
-    assert (record.state, [event.transition for event in record.events].count("failed")) == (JobState.DEAD, 2)
+    retries = [event.transition for event in record.events].count("failed")
+    assert (record.dead_reason, retries) == ("not_retryable", 2)
     assert "has reached max_attempts" in record.last_error
 
 

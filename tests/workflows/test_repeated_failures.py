@@ -118,7 +118,7 @@ def test_gather_that_fails_beside_a_step_does_not_give_it_more_attempts(queue, c
         raise (await asyncio.gather(step, gather, return_exceptions=True))[0]
 
     record = finish(Run(queue, flow_function, work, max_attempts=3), clock)
-    assert (record.state, calls.count("step")) == (JobState.DEAD, 3)
+    assert (record.dead_reason, calls.count("step")) == ("not_retryable", 3)
     assert "has reached max_attempts" in record.last_error
 
 

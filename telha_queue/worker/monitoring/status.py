@@ -138,7 +138,7 @@ def _describe_job(job: RunningJob) -> dict[str, Any]:
         "job": str(record.job_id),
         "kind": record.kind,
         "scope": str(record.scope),
-        "attempt": record.attempts + 1,
+        "attempt": job.attempt,
         "lane": job.share.name,
         "secs": job.running_secs(),
     }

@@ -85,7 +85,7 @@ class Admission:
         )
 
     def polled_too_long(self) -> InvalidStep:
-        """Return the error for a poll that has timed out. A retry could repeat it forever, as steps reset attempts."""
+        """Return the error for a poll that has timed out. A retry would time out in the same way."""
         return InvalidStep(
             f"{self._describe()}, and a timeout has expired around the sleeps of one, which may have been polling for "
             f"another. {_REMEDY}"

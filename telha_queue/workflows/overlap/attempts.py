@@ -1,10 +1,10 @@
 """Decides which stored steps of an async workflow reset the job's attempts.
 
-A stored step does, unless its own error is unhandled or its task had been cancelled.
+A stored step resets them, unless its own error is unhandled or its task had been cancelled.
 
 In a retry, the steps of a stretch reset the attempts only once the *first round* is over. That consists of the step
 that has failed, and of the steps that are in progress when the first one ends, because any of those may have crashed
-the worker. `recurrences` limits a failure that recurs although the attempts are reset.
+the worker. `failure_counts` limits a failure that recurs although the attempts are reset.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from telha_queue.workflows.steps import Step
 
 
 class Attempts:
-    """The state of that rule in one run."""
+    """Tracks whether the next stored step resets the attempts."""
 
     def __init__(self, job: Job, history: History, raised: RaisedErrors) -> None:
         self._job, self._history, self._raised = job, history, raised

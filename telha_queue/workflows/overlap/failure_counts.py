@@ -1,7 +1,8 @@
 """Counts the failures of each overlapping step and timeout, because other tasks' steps reset the job's attempts.
 
-When a run fails, the count of its cause is increased and stored. Until the attempts are next reset, `Job.attempt`
-is at least that count. The backoff therefore grows, and the cause gets `max_attempts`, as if no other task had run.
+When a run fails, the highest count among its causes is increased and stored. The retry's `Job.attempt` continues from
+that count, until the attempts are next reset. The backoff therefore grows, and the cause gets `max_attempts`, as if no
+other task had run.
 """
 
 from __future__ import annotations
@@ -25,13 +26,14 @@ _OTHER_CAUSES = 15
 
 
 class FailureCounts:
-    """Its methods may block, and so may creating it in a retry."""
+    """The failure counts of one workflow. Its methods may block, and so may its constructor in a retry."""
 
     def __init__(self, job: Job, rows: Rows, restart: Step | None) -> None:
         self._job, self._rows = job, rows
         self._generation = 0 if restart is None else restart.generation
         if job.record.attempts:
             lease, counts = self._read()
+            # The first count is that of the latest cause. A later run may have overcome that cause.
             if lease == job.record.lease_generation - 1:
                 job._earlier_failures = next(iter(counts.values()), 0)
 
@@ -40,12 +42,16 @@ class FailureCounts:
         self._count(error, steps, ())
 
     def on_failed(self, error: Exception, steps: Sequence[Step], timers: Sequence[int]) -> None:
-        """Count a run whose function has raised, given what a retry would repeat. Raises Permanent after the last."""
+        """Count a run whose function has raised, given what a retry would repeat.
+
+        Raises Permanent if that was the last attempt of a cause.
+        """
         job = self._job
         cause = self._count(error, steps, timers)
+        limit = job._attempt_limit()
         # The engine knows only the job's own count, which may have been reset.
-        if cause is not None and job.is_last_attempt and job.record.attempts + 1 < job._attempt_limit():
-            problem = f"{cause} has reached max_attempts; retry the job once its cause is fixed"
+        if cause is not None and job.is_last_attempt and job.record.attempts + 1 < limit:
+            problem = f"{cause} has reached max_attempts ({limit} failures); retry the job once its cause is fixed"
             raise Permanent(f"{summarize(error)}; {problem}") from error
 
     def _count(self, error: Exception, steps: Sequence[Step], timers: Sequence[int]) -> str | None:
@@ -65,7 +71,8 @@ class FailureCounts:
         _, counts = self._read()
         key = max(sorted(keys), key=lambda each: counts[each])
         job._earlier_failures = counts.pop(key, 0)
-        count = (job._earlier_failures + 1) % job._attempt_limit()  # after its last attempt, a cause begins again
+        # A count ends at 0, because a long trail can drop the operator's retry that would give its cause a new key.
+        count = (job._earlier_failures + 1) % job._attempt_limit()
         newest_first = {key: count, **dict(counts.most_common(_OTHER_CAUSES))}
         row = json.dumps({"lease": job.record.lease_generation, "counts": newest_first}, separators=(",", ":"))
         job._write_rows([(self._rows.failure_counts, row.encode())])
@@ -85,7 +92,7 @@ class FailureCounts:
         return causes
 
     def _key(self, *identity: int | str) -> str:
-        """A restart and an operator's retry each give all causes new keys."""
+        """Return the key of a cause. A restart and an operator's retry each give all causes new keys."""
         text = json.dumps([self._generation, last_retry(self._job.record), *identity])
         return blake2b(text.encode(), digest_size=8).hexdigest()
 
@@ -98,7 +105,7 @@ class FailureCounts:
 
 
 def _is_stored_call(step: Step) -> bool:
-    """An interrupted function is a marker too, but unlike a row of events it stands for a call."""
+    """Whether a row records a call that has ended. Among the markers, only that of an interrupted function does."""
     return step.ended_at is not None and (step.type == "step" or not step.is_marker)
 
 
