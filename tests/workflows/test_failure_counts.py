@@ -11,7 +11,7 @@ from telha_queue.errors import JobFailed
 from telha_queue.model.workflow_rows import Rows
 from telha_queue.workflows import ChildFailed
 from tests.workflows.asyncio_programs import Flaky
-from tests.workflows.harness import ACME, Calls, Run, finish, with_timeout
+from tests.workflows.harness import ACME, Calls, Run, crash, finish, with_timeout
 
 pytestmark = pytest.mark.quick
 
@@ -147,7 +147,7 @@ def test_many_items_that_fail_once_do_not_displace_the_count_of_one_that_keeps_f
     assert (record.state, calls.count("bad"), len(calls)) == (JobState.DEAD, 3, 44)
 
 
-@pytest.mark.parametrize("row", [b"\xff", b"[]", b'{"lease":1,"counts":{"a":"1"}}', b'{"lease":1,"counts":[]}'])
+@pytest.mark.parametrize("row", [b"\xff", b"[]", b'{"event":1,"counts":{"a":"1"}}', b'{"event":1,"counts":[]}'])
 def test_malformed_counts_are_ignored(queue, clock, row):
     calls = Calls(a=[Flaky(), Flaky()])
 
@@ -159,3 +159,66 @@ def test_malformed_counts_are_ignored(queue, clock, row):
         tx.put(STEPS_FAMILY, Rows(queue, ACME, run.job_id).failure_counts, row)
     finish(run, clock)
     assert run.result() == [*"ab"]
+
+
+def test_crashes_between_the_failures_of_a_step_do_not_give_it_more_attempts(queue, clock):
+    calls = Calls(a=[ConnectionError() for _ in range(20)])
+
+    async def flow_function(flow):
+        await beside_a_sleeper(flow, flow.step("fetch", calls, "a"))
+
+    run = Run(queue, flow_function, max_attempts=4)
+    for _ in range(20):
+        record = run.run()
+        clock.advance(3600)
+        if record.state is JobState.PENDING and record.attempts and not record.crashes:
+            crash(queue, "flow")
+            clock.advance(3600)
+    assert (run.record.state, calls) == (JobState.DEAD, [*"aaaa"])
+
+
+@pytest.mark.parametrize("name", "abcdef")
+def test_step_is_counted_while_another_fails_too(queue, clock, name):
+    """The names decide the order of the keys."""
+    calls = Calls(bad=[Flaky() for _ in range(9)], other=[Flaky() for _ in range(3)])
+
+    async def flow_function(flow):
+        async def chain():
+            await flow.step(name, calls, "other")
+            await flow.step("next", int)
+
+        raise next(filter(None, await asyncio.gather(chain(), flow.step("bad", calls, "bad"), return_exceptions=True)))
+
+    assert (finish(Run(queue, flow_function, max_attempts=4), clock).state, calls.count("bad")) == (JobState.DEAD, 4)
+
+
+def test_failing_task_that_is_ignored_does_not_end_a_workflow_that_advances(queue, clock):
+    calls = Calls(notify=[Flaky() for _ in range(9)], **{item: [Flaky()] for item in "abcdef"})
+
+    async def flow_function(flow):
+        notifying = asyncio.create_task(flow.step("notify", calls, "notify"))
+        values = [await flow.step("fetch", calls, item) for item in "abcdef"]
+        await asyncio.gather(notifying, return_exceptions=True)
+        return values
+
+    finish(run := Run(queue, flow_function, max_attempts=3), clock, runs=10)
+    assert run.result() == [*"abcdef"]
+
+
+@pytest.mark.parametrize("pauses", [1, 150])
+def test_count_of_a_step_that_has_returned_does_not_apply_to_a_later_one(queue, clock, pauses):
+    """With many pauses, the trail drops the earlier failures."""
+    calls, attempts = Calls(a=[Flaky() for _ in range(3)], b=[Flaky(), Flaky()]), []
+
+    async def flow_function(flow):
+        async def later():
+            attempts.append(flow.job.attempt)
+            calls("b")
+
+        await asyncio.gather(flow.step("fetch", calls, "a"), flow.step("other", int))
+        for _ in range(pauses):
+            await flow.sleep("pause", 60)
+        await flow.step("later", later)
+
+    record = finish(Run(queue, flow_function, max_attempts=4), clock, runs=pauses + 6)
+    assert (record.state, attempts, record.events_dropped > 0) == (JobState.COMPLETED, [1, 2, 3], pauses > 1)

@@ -26,6 +26,8 @@ class Attempts:
         self._job, self._history, self._raised = job, history, raised
         self._first_round: set[Hashable] | None = None
         """The keys of the first round's steps that are not yet stored."""
+        self._has_progress = False
+        """Whether this retry has stored a step that resets the attempts once that round is over."""
         self.skips_reset = False
         """True if the most recent step does not reset the attempts."""
 
@@ -39,7 +41,8 @@ class Attempts:
             if (failed := self._history.failed) is not None and not failed.is_marker:
                 self._first_round.add(key_of(failed))
         self._first_round.discard(key_of(step))
-        self.skips_reset |= bool(self._first_round)
+        self._has_progress |= not self.skips_reset
+        self.skips_reset = bool(self._first_round) or not self._has_progress
 
     def before_new_step(self, *, is_in_stretch: bool) -> None:
         """Apply a skipped reset once the stretch has ended. May block."""

@@ -1,28 +1,33 @@
 """Counts the failures of each overlapping step and timeout, because other tasks' steps reset the job's attempts.
 
-When a run fails, the highest count among its causes is increased and stored. The retry's `Job.attempt` continues from
-that count, until the attempts are next reset. The backoff therefore grows, and the cause gets `max_attempts`, as if no
-other task had run.
+When a run fails, the counts of the steps and timeouts that a retry repeats are increased and stored. `Job.attempt` then
+continues from the count of the one that has ended the run, until the attempts are next reset. The backoff therefore
+grows, and that cause gets `max_attempts`, as if no other task had run.
 """
 
 from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from hashlib import blake2b
 
 from telha_queue.errors import JobError
+from telha_queue.job import JobRecord
 from telha_queue.model.workflow_rows import Rows, step_fields
 from telha_queue.tasks.job import Job
 from telha_queue.tasks.outcome import Failed, summarize
 from telha_queue.tasks.retry_classification import Permanent, classify_exception
 from telha_queue.workflows.overlap.calls import MAIN_ID
+from telha_queue.workflows.overlap.errors import parts_of
 from telha_queue.workflows.steps import Step, last_retry, read_steps
 
-_OTHER_CAUSES = 15
-"""How many counts are kept besides the newest. They are the highest ones."""
+Failure = tuple[Step | int, Exception]
+"""A *cause*, which is a step or the id of a timer, and its error."""
+
+_KEPT_COUNTS = 8
+"""The row has this many counts of the last run's causes, and as many of earlier ones. They are the highest."""
 
 
 class FailureCounts:
@@ -31,80 +36,73 @@ class FailureCounts:
     def __init__(self, job: Job, rows: Rows, restart: Step | None) -> None:
         self._job, self._rows = job, rows
         self._generation = 0 if restart is None else restart.generation
-        if job.record.attempts:
-            lease, counts = self._read()
-            # The first count is that of the latest cause. A later run may have overcome that cause.
-            if lease == job.record.lease_generation - 1:
+        if job.record.attempts > job.record.crashes:  # the attempts have not been reset since the last failure
+            event, counts = self._read()
+            if _is_last_failure(job.record, event):
                 job._earlier_failures = next(iter(counts.values()), 0)
 
-    def on_retried(self, error: Exception, steps: Sequence[Step]) -> None:
-        """Count a run that ends because the errors of these steps are retried before the workflow sees them."""
-        self._count(error, steps, ())
+    def on_failed(self, ending: Exception, failures: Sequence[Failure]) -> None:
+        """Count a run whose function has raised. Raises Permanent if that was the last attempt of its cause."""
+        job, limit = self._job, self._job._attempt_limit()
+        if (cause := self.count(ending, failures)) is None or not job.is_last_attempt:
+            return
+        with suppress(JobError):  # a long trail can drop the operator's retry, which would give the causes new keys
+            job._write_rows([(self._rows.failure_counts, None)])
+        if job.record.attempts + 1 < limit:  # the engine knows only this count
+            subject = f"step {cause.name!r}" if isinstance(cause, Step) else "an asyncio timeout"
+            problem = f"{subject} has reached max_attempts ({limit} failures); retry the job once its cause is fixed"
+            raise Permanent(f"{summarize(ending)}; {problem}") from ending
 
-    def on_failed(self, error: Exception, steps: Sequence[Step], timers: Sequence[int]) -> None:
-        """Count a run whose function has raised, given what a retry would repeat.
-
-        Raises Permanent if that was the last attempt of a cause.
-        """
-        job = self._job
-        cause = self._count(error, steps, timers)
-        limit = job._attempt_limit()
-        # The engine knows only the job's own count, which may have been reset.
-        if cause is not None and job.is_last_attempt and job.record.attempts + 1 < limit:
-            problem = f"{cause} has reached max_attempts ({limit} failures); retry the job once its cause is fixed"
-            raise Permanent(f"{summarize(error)}; {problem}") from error
-
-    def _count(self, error: Exception, steps: Sequence[Step], timers: Sequence[int]) -> str | None:
-        """Count one of the causes if the error uses up an attempt, and return the description of that cause."""
-        if not (steps or timers):
-            return None
-        outcome = classify_exception(error, self._job._task.limits.rules)
+    def count(self, ending: Exception, failures: Sequence[Failure]) -> Step | int | None:
+        """Count the failures if the run's error uses up an attempt, and return the cause that has ended the run."""
+        outcome = classify_exception(ending, self._job._task.limits.rules) if failures else None
         if isinstance(outcome, Failed) and outcome.retryable:
             with suppress(JobError):  # the workflow's own error matters more
-                causes = self._causes(steps, timers)
-                return causes[self._increase_highest(causes)]
+                return self._increase(ending, failures)
         return None
 
-    def _increase_highest(self, keys: Iterable[str]) -> str:
-        """Increase the highest count among these keys, and return its key. That one reaches the limit first."""
-        job = self._job
+    def _increase(self, ending: Exception, failures: Sequence[Failure]) -> Step | int:
+        job, parts, by_key = self._job, parts_of(ending), self._by_key(failures)
         _, counts = self._read()
-        key = max(sorted(keys), key=lambda each: counts[each])
-        job._earlier_failures = counts.pop(key, 0)
-        # A count ends at 0, because a long trail can drop the operator's retry that would give its cause a new key.
-        count = (job._earlier_failures + 1) % job._attempt_limit()
-        newest_first = {key: count, **dict(counts.most_common(_OTHER_CAUSES))}
-        row = json.dumps({"lease": job.record.lease_generation, "counts": newest_first}, separators=(",", ":"))
-        job._write_rows([(self._rows.failure_counts, row.encode())])
-        return key
+        # The error of a task that the workflow ignores must not end it, so the errors that it has raised come first.
+        keys = sorted(by_key, key=lambda key: (id(by_key[key][1]) not in parts, -counts[key], key))
+        job._earlier_failures = counts[keys[0]]
+        latest = {key: min(counts.pop(key, 0) + 1, job._attempt_limit() - 1) for key in keys[:_KEPT_COUNTS]}
+        event = job.record.events_dropped + len(job.record.events)
+        row = {"event": event, "counts": latest | dict(counts.most_common(_KEPT_COUNTS))}
+        job._write_rows([(self._rows.failure_counts, json.dumps(row, separators=(",", ":")).encode())])
+        return by_key[keys[0]][0]
 
-    def _causes(self, steps: Sequence[Step], timers: Sequence[int]) -> dict[str, str]:
-        """Return the description of each cause by its key, which is the same until that cause is overcome.
+    def _by_key(self, failures: Sequence[Failure]) -> dict[str, Failure]:
+        """Give each failure a key that is the same until its cause is overcome, or the job is restarted or retried.
 
-        A loop can make equal calls, and a failed step's arguments can change. A step is therefore known by its task,
-        and by how many steps that task has stored.
+        A loop can make equal calls, and a failed step's arguments can change. A step is therefore known by its name,
+        its task, and the number of steps that its task has stored.
         """
-        stored = read_steps(self._job.queue, self._job.scope, self._job.job_id) if steps else ()
-        positions = Counter(step.caller or MAIN_ID for step in stored if _is_stored_call(step))
-        causes = {self._key(timer): "an asyncio timeout" for timer in timers}
-        for step in steps:
-            causes[self._key(step.caller, positions[step.caller], step.name)] = f"step {step.name!r}"
-        return causes
-
-    def _key(self, *identity: int | str) -> str:
-        """Return the key of a cause. A restart and an operator's retry each give all causes new keys."""
-        text = json.dumps([self._generation, last_retry(self._job.record), *identity])
-        return blake2b(text.encode(), digest_size=8).hexdigest()
+        job, by_key = self._job, {}
+        stored = filter(_is_ended_call, read_steps(job.queue, job.scope, job.job_id))
+        positions = Counter(step.caller or MAIN_ID for step in stored)
+        origin = self._generation, last_retry(job.record)
+        for cause, error in failures:
+            identity = (cause.caller, positions[cause.caller], cause.name) if isinstance(cause, Step) else (cause,)
+            by_key[blake2b(json.dumps([*origin, *identity]).encode(), digest_size=8).hexdigest()] = cause, error
+        return by_key
 
     def _read(self) -> tuple[int, Counter[str]]:
-        """Return the lease of the last failure, and the counts. A malformed row counts as missing."""
+        """Return the length of the trail when the row was written, and the counts. A malformed row has none."""
         match step_fields(self._rows.get(self._rows.failure_counts)):
-            case {"lease": int(lease), "counts": dict(counts)} if all(map(_is_count, counts.values())):
-                return lease, Counter(counts)
+            case {"event": int(event), "counts": dict(counts)} if all(map(_is_count, counts.values())):
+                return event, Counter(counts)
         return 0, Counter()
 
 
-def _is_stored_call(step: Step) -> bool:
+def _is_last_failure(job: JobRecord, position: int) -> bool:
+    """Whether the job has failed exactly once since this position in its trail. False if the trail has dropped it."""
+    since = [event.transition for event in job.events[position - job.events_dropped :]]
+    return position > job.events_dropped and since.count("failed") == 1
+
+
+def _is_ended_call(step: Step) -> bool:
     """Whether a row records a call that has ended. Among the markers, only that of an interrupted function does."""
     return step.ended_at is not None and (step.type == "step" or not step.is_marker)
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from telha_queue.facade.batching import batches
 from telha_queue.workflows.overlap.calls import Interrupted
+from telha_queue.workflows.overlap.failure_counts import Failure
 from telha_queue.workflows.overlap.recording import RecordingReplay
 from telha_queue.workflows.overlap.stretch import BEFORE_GAP, WITHDRAWN, withdraws_timers
 from telha_queue.workflows.steps import Step, read_open_step, read_steps
@@ -12,21 +13,23 @@ from telha_queue.workflows.steps import Step, read_open_step, read_steps
 class WithdrawingReplay(RecordingReplay):
     """Any of its methods may block."""
 
-    def _withdraw_errors(self, error: Exception) -> tuple[list[Step], list[int]]:
-        """Withdraw the errors that a retry must not replay. Returns the overlapping steps and the timers to repeat."""
+    def _withdraw_errors(self, error: Exception) -> list[Failure]:
+        """Withdraw the errors that a retry must not replay. Returns those of overlapping steps and of timers."""
         if any(step.overlaps and not self.raised.has(each) for step, each in self._failures.held):
             self.store_errors()  # the step that has handled one had no time to begin
-        steps, timers = [], []
+        failures: list[Failure] = []
         for each, timer in self.raised.to_repeat(error):
             if timer is not None:
                 if not self._is_before_stored_steps:  # one of those may have handled it
-                    timers.append(timer)
+                    failures.append((timer, each))
             elif (step := self._failures.stored_step(each)) is not None:
-                steps.append(step._replace(events=_events_before(step, each)))
+                failures.append((step._replace(events=_events_before(step, each)), each))
                 self._failures.withdraw(each)
+        steps = [cause for cause, _ in failures if isinstance(cause, Step)]
+        timers = [cause for cause, _ in failures if isinstance(cause, int)]
         if steps or (timers and self.is_in_stretch):
             self._withdraw(steps, timers)
-        return steps + [step for step, _ in self._failures.held if step.overlaps], timers
+        return failures + [(step, each) for step, each in self._failures.held if step.overlaps]
 
     def _withdraw(self, steps: list[Step], timers: list[int]) -> None:
         """Delete stored steps, withdraw timers, and show the first failure in the open row."""
