@@ -147,7 +147,7 @@ def test_many_items_that_fail_once_do_not_displace_the_count_of_one_that_keeps_f
     assert (record.state, calls.count("bad"), len(calls)) == (JobState.DEAD, 3, 44)
 
 
-@pytest.mark.parametrize("row", [b"\xff", b"[]", b'{"event":1,"counts":{"a":"1"}}', b'{"event":1,"counts":[]}'])
+@pytest.mark.parametrize("row", [b"\xff", b"[]", b'{"event":1,"failures":1,"counts":{"a":"1"}}'])
 def test_malformed_counts_are_ignored(queue, clock, row):
     calls = Calls(a=[Flaky(), Flaky()])
 
@@ -222,3 +222,36 @@ def test_count_of_a_step_that_has_returned_does_not_apply_to_a_later_one(queue, 
 
     record = finish(Run(queue, flow_function, max_attempts=4), clock, runs=pauses + 6)
     assert (record.state, attempts, record.events_dropped > 0) == (JobState.COMPLETED, [1, 2, 3], pauses > 1)
+
+
+@pytest.mark.parametrize("error", [Flaky, ConnectionError])
+def test_failing_task_that_is_ignored_is_not_blamed_for_errors_between_steps(queue, clock, error):
+    calls, connected = Calls(notify=[error() for _ in range(40)]), set()
+
+    async def flow_function(flow):
+        notifying = asyncio.create_task(flow.step("notify", calls, "notify"))
+        for page in range(5):
+            await flow.sleep("pause", 1)
+            await flow.step("fetch", int, page)
+            if page not in connected:
+                connected.add(page)
+                raise OSError
+        await asyncio.gather(notifying, return_exceptions=True)
+
+    assert finish(Run(queue, flow_function, max_attempts=3), clock, runs=40).state is JobState.COMPLETED
+
+
+@pytest.mark.parametrize("is_in_task", [False, True])
+def test_error_that_only_reports_a_failed_step_counts_for_that_step(queue, clock, is_in_task):
+    calls = Calls(a=[Flaky() for _ in range(9)])
+
+    async def flow_function(flow):
+        async def batch():
+            if any(
+                await asyncio.gather(beside_a_sleeper(flow, flow.step("fetch", calls, "a")), return_exceptions=True)
+            ):
+                raise RuntimeError("an item has failed")
+
+        await (asyncio.create_task(batch()) if is_in_task else batch())
+
+    assert (finish(Run(queue, flow_function, max_attempts=3), clock, runs=20).state, calls) == (JobState.DEAD, [*"aaa"])

@@ -1,8 +1,8 @@
 """Counts the failures of each overlapping step and timeout, because other tasks' steps reset the job's attempts.
 
-When a run fails, the counts of the steps and timeouts that a retry repeats are increased and stored. `Job.attempt` then
-continues from the count of the one that has ended the run, until the attempts are next reset. The backoff therefore
-grows, and that cause gets `max_attempts`, as if no other task had run.
+When a run fails, the counts of the steps and timeouts that may have caused this are increased and stored. `Job.attempt`
+then continues from the count of the likeliest cause, until the attempts are next reset. The backoff therefore grows,
+and that cause gets `max_attempts`, as if no other task had run.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ Failure = tuple[Step | int, Exception]
 """A *cause*, which is a step or the id of a timer, and its error."""
 
 _KEPT_COUNTS = 8
-"""The row has this many counts of the last run's causes, and as many of earlier ones. They are the highest."""
+"""The row has the counts of this many of the last run's likeliest causes, and as many of the highest earlier ones."""
 
 
 class FailureCounts:
@@ -37,14 +37,14 @@ class FailureCounts:
         self._job, self._rows = job, rows
         self._generation = 0 if restart is None else restart.generation
         if job.record.attempts > job.record.crashes:  # the attempts have not been reset since the last failure
-            event, counts = self._read()
+            event, failures, _ = self._read()
             if _is_last_failure(job.record, event):
-                job._earlier_failures = next(iter(counts.values()), 0)
+                job._earlier_failures = failures
 
     def on_failed(self, ending: Exception, failures: Sequence[Failure]) -> None:
         """Count a run whose function has raised. Raises Permanent if that was the last attempt of its cause."""
         job, limit = self._job, self._job._attempt_limit()
-        if (cause := self.count(ending, failures)) is None or not job.is_last_attempt:
+        if (cause := self.record(ending, failures)) is None or not job.is_last_attempt:
             return
         with suppress(JobError):  # a long trail can drop the operator's retry, which would give the causes new keys
             job._write_rows([(self._rows.failure_counts, None)])
@@ -53,8 +53,8 @@ class FailureCounts:
             problem = f"{subject} has reached max_attempts ({limit} failures); retry the job once its cause is fixed"
             raise Permanent(f"{summarize(ending)}; {problem}") from ending
 
-    def count(self, ending: Exception, failures: Sequence[Failure]) -> Step | int | None:
-        """Count the failures if the run's error uses up an attempt, and return the cause that has ended the run."""
+    def record(self, ending: Exception, failures: Sequence[Failure]) -> Step | int | None:
+        """If the error uses up an attempt, count the failures, set `Job.attempt` and return the likeliest cause."""
         outcome = classify_exception(ending, self._job._task.limits.rules) if failures else None
         if isinstance(outcome, Failed) and outcome.retryable:
             with suppress(JobError):  # the workflow's own error matters more
@@ -63,13 +63,14 @@ class FailureCounts:
 
     def _increase(self, ending: Exception, failures: Sequence[Failure]) -> Step | int:
         job, parts, by_key = self._job, parts_of(ending), self._by_key(failures)
-        _, counts = self._read()
-        # The error of a task that the workflow ignores must not end it, so the errors that it has raised come first.
+        *_, counts = self._read()
+        # The workflow may ignore an error that it has only received, so those that it has raised come first.
         keys = sorted(by_key, key=lambda key: (id(by_key[key][1]) not in parts, -counts[key], key))
         job._earlier_failures = counts[keys[0]]
+        # The cap keeps `Job.attempt` within the limit if a cause runs again after its last attempt.
         latest = {key: min(counts.pop(key, 0) + 1, job._attempt_limit() - 1) for key in keys[:_KEPT_COUNTS]}
         event = job.record.events_dropped + len(job.record.events)
-        row = {"event": event, "counts": latest | dict(counts.most_common(_KEPT_COUNTS))}
+        row = {"event": event, "failures": latest[keys[0]], "counts": latest | dict(counts.most_common(_KEPT_COUNTS))}
         job._write_rows([(self._rows.failure_counts, json.dumps(row, separators=(",", ":")).encode())])
         return by_key[keys[0]][0]
 
@@ -88,12 +89,13 @@ class FailureCounts:
             by_key[blake2b(json.dumps([*origin, *identity]).encode(), digest_size=8).hexdigest()] = cause, error
         return by_key
 
-    def _read(self) -> tuple[int, Counter[str]]:
-        """Return the length of the trail when the row was written, and the counts. A malformed row has none."""
+    def _read(self) -> tuple[int, int, Counter[str]]:
+        """Return the trail's length at the last failure, the count of its cause, and all counts. 0 if malformed."""
         match step_fields(self._rows.get(self._rows.failure_counts)):
-            case {"event": int(event), "counts": dict(counts)} if all(map(_is_count, counts.values())):
-                return event, Counter(counts)
-        return 0, Counter()
+            case {"event": int(event), "failures": failures, "counts": dict(counts)}:
+                if all(map(_is_count, [failures, *counts.values()])):
+                    return event, failures, Counter(counts)
+        return 0, 0, Counter()
 
 
 def _is_last_failure(job: JobRecord, position: int) -> bool:
