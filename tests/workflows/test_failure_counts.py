@@ -1,6 +1,7 @@
 """A failure gets `max_attempts` and a growing backoff, although another task suspends the workflow in each attempt."""
 
 import asyncio
+from contextlib import suppress
 from itertools import count, cycle, pairwise
 
 import pytest
@@ -11,7 +12,7 @@ from telha_queue.errors import JobFailed
 from telha_queue.model.workflow_rows import Rows
 from telha_queue.workflows import ChildFailed
 from tests.workflows.asyncio_programs import Flaky
-from tests.workflows.harness import ACME, Calls, Run, crash, finish, with_timeout
+from tests.workflows.harness import ACME, Calls, Run, crash, finish, in_task_group, with_timeout
 
 pytestmark = pytest.mark.quick
 
@@ -225,12 +226,18 @@ def test_count_of_a_step_that_has_returned_does_not_apply_to_a_later_one(queue, 
 
 
 @pytest.mark.parametrize("error", [Flaky, ConnectionError])
-def test_failing_task_that_is_ignored_is_not_blamed_for_errors_between_steps(queue, clock, error):
+@pytest.mark.parametrize(("is_caught", "pages"), [(False, 2), (True, 5)])
+def test_errors_between_steps_are_retried_beside_a_failing_task_that_is_ignored(queue, clock, error, is_caught, pages):
+    """Unless the task catches its error, they get `max_attempts` in all."""
     calls, connected = Calls(notify=[error() for _ in range(40)]), set()
 
     async def flow_function(flow):
-        notifying = asyncio.create_task(flow.step("notify", calls, "notify"))
-        for page in range(5):
+        async def notify():
+            with suppress(error if is_caught else ()):
+                await flow.step("notify", calls, "notify")
+
+        notifying = asyncio.create_task(notify())
+        for page in range(pages):
             await flow.sleep("pause", 1)
             await flow.step("fetch", int, page)
             if page not in connected:
@@ -241,17 +248,50 @@ def test_failing_task_that_is_ignored_is_not_blamed_for_errors_between_steps(que
     assert finish(Run(queue, flow_function, max_attempts=3), clock, runs=40).state is JobState.COMPLETED
 
 
-@pytest.mark.parametrize("is_in_task", [False, True])
-def test_error_that_only_reports_a_failed_step_counts_for_that_step(queue, clock, is_in_task):
-    calls = Calls(a=[Flaky() for _ in range(9)])
+@pytest.mark.parametrize("error", [Flaky, ConnectionError])
+@pytest.mark.parametrize(
+    "start", [lambda batch: batch, asyncio.create_task, in_task_group], ids=["main", "task", "group"]
+)
+def test_error_that_only_reports_a_failed_step_counts_for_that_step(queue, clock, start, error):
+    calls = Calls(a=[error() for _ in range(20)])
 
     async def flow_function(flow):
         async def batch():
-            if any(
-                await asyncio.gather(beside_a_sleeper(flow, flow.step("fetch", calls, "a")), return_exceptions=True)
-            ):
-                raise RuntimeError("an item has failed")
+            fetch = beside_a_sleeper(flow, flow.step("fetch", calls, "a"))
+            return await asyncio.gather(fetch, return_exceptions=True)
 
-        await (asyncio.create_task(batch()) if is_in_task else batch())
+        raise RuntimeError(await start(batch()))
 
     assert (finish(Run(queue, flow_function, max_attempts=3), clock, runs=20).state, calls) == (JobState.DEAD, [*"aaa"])
+
+
+def test_failure_that_the_workflow_notices_without_its_error_gets_max_attempts(queue, clock):
+    calls = Calls(a=[Flaky() for _ in range(20)])
+
+    async def flow_function(flow):
+        fetching = asyncio.create_task(flow.step("fetch", calls, "a"))
+        tasks.append(fetching)
+        await beside_a_sleeper(flow, until_done(fetching))
+        raise RuntimeError("the task has ended")
+
+    async def until_done(task):
+        task.add_done_callback(lambda _: has_ended.set())
+        await (has_ended := asyncio.Event()).wait()
+
+    tasks = []
+    assert (finish(Run(queue, flow_function, max_attempts=3), clock, runs=20).state, calls) == (JobState.DEAD, [*"aaa"])
+    assert {type(task.exception()) for task in tasks} == {Flaky}
+
+
+def test_thread_that_reports_each_error_does_not_end_a_workflow_that_advances(queue, clock):
+    """The thread has the same id in every attempt."""
+    connected = set()
+
+    async def flow_function(flow):
+        for page in range(4):
+            await asyncio.gather(flow.step("text", int, page), flow.step("images", int, page))
+            if page not in connected:
+                await asyncio.to_thread(connected.add, page)
+                raise ConnectionError
+
+    assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED

@@ -23,8 +23,8 @@ from telha_queue.workflows.overlap.calls import MAIN_ID
 from telha_queue.workflows.overlap.errors import parts_of
 from telha_queue.workflows.steps import Step, last_retry, read_steps
 
-Failure = tuple[Step | int, Exception]
-"""A *cause*, which is a step or the id of a timer, and its error."""
+Failure = tuple[Step | int, Exception | None]
+"""A *cause*, which is a step or the id of a timer, and its error. None if no error has reached the main task."""
 
 _KEPT_COUNTS = 8
 """The row has the counts of this many of the last run's likeliest causes, and as many of the highest earlier ones."""
@@ -79,6 +79,8 @@ class FailureCounts:
 
         A loop can make equal calls, and a failed step's arguments can change. A step is therefore known by its name,
         its task, and the number of steps that its task has stored.
+
+        A cause without an error is only a guess. It has a separate key, so that its earlier failures do not count.
         """
         job, by_key = self._job, {}
         stored = filter(_is_ended_call, read_steps(job.queue, job.scope, job.job_id))
@@ -86,7 +88,8 @@ class FailureCounts:
         origin = self._generation, last_retry(job.record)
         for cause, error in failures:
             identity = (cause.caller, positions[cause.caller], cause.name) if isinstance(cause, Step) else (cause,)
-            by_key[blake2b(json.dumps([*origin, *identity]).encode(), digest_size=8).hexdigest()] = cause, error
+            text = json.dumps([*origin, *identity, error is None])
+            by_key[blake2b(text.encode(), digest_size=8).hexdigest()] = cause, error
         return by_key
 
     def _read(self) -> tuple[int, int, Counter[str]]:
