@@ -78,12 +78,15 @@ TEST_BUDGET_SECS := 240
 # Three processes keep two cores busy, because tests spend about a quarter of their time waiting.
 PARALLEL := --numprocesses=3 --dist=worksteal
 
+# The sample keeps the quick suite within its time on a slow machine. CI runs all its cases.
+QUICK := -m quick $(if $(filter all,$(CASES)),,--sample)
+
 # With ARGS, every matching test runs, in one process, which starts faster and gives more detailed output.
-test: .venv/.made ## Run the quick test suite: make test [ARGS="tests/unit -k keys"]
+test: .venv/.made ## Run the quick test suite: make test [CASES=all] [ARGS="tests/unit -k keys"]
 	@$(MAKE) --no-print-directory --jobs=3 build quick-programs
-	@$(TEST_SETUP) $(PY) -m pytest $(or $(ARGS),-m quick $(PARALLEL)); status=$$?; \
+	@$(TEST_SETUP) $(PY) -m pytest $(or $(ARGS),$(QUICK) $(PARALLEL)); status=$$?; \
 	echo "telha-queue: the tests took $$((SECONDS / 60)) min $$((SECONDS % 60)) s" >&2; \
-	if $(if $(ARGS),false,[ $$SECONDS -gt $(TEST_BUDGET_SECS) ]); then \
+	if $(if $(ARGS)$(CASES),false,[ $$SECONDS -gt $(TEST_BUDGET_SECS) ]); then \
 		echo "telha-queue: warning: the quick suite should take at most $(TEST_BUDGET_SECS) s; see tests/README.md" >&2; \
 	fi; \
 	exit $$status

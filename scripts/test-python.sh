@@ -16,5 +16,5 @@ has micromamba || fail "micromamba not found; install it, or run: make clean && 
     --channel conda-forge "python=$version" "python_abi=$version=*_cp${version/./}"
 copy_checkout "$work/source"
 cd "$work/source"
-make --no-print-directory test PYTHON="$python" ARGS="${*@Q}"
+make --no-print-directory test CASES=all PYTHON="$python" ARGS="${*@Q}"
 (($#)) || make --no-print-directory test ARGS=tests/install/test_lazy_imports.py

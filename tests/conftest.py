@@ -206,6 +206,7 @@ def tmpfs_path() -> Iterator[Path]:
 def pytest_addoption(parser: pytest.Parser) -> None:
     """Add the options that `make test`, `make test-part` and `make test-recent` use."""
     parser.addoption("--part", choices=parts.DIRECTORIES, help="run only the tests of one part of the project")
+    parser.addoption("--sample", action="store_true", help="run only some cases of each test, chosen by TELHA_SEED")
     parser.addoption("--shard", type=int, nargs=2, metavar=("K", "N"), help="run only shard K, modulo N, of N shards")
     parser.addoption("--stop-at", type=int, help="skip the tests that have not started by this Unix time")
 
@@ -243,13 +244,16 @@ def pytest_itemcollected(item: pytest.Item) -> None:
             item.add_marker(pytest.mark.skip(reason=f"needs Linux for {tool or 'the feature under test'}"))
 
 
+@pytest.hookimpl(trylast=True)  # a sample is taken from the cases that `-m` has selected
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Deselect the tests that `--part` and `--shard` omit."""
+    """Deselect the tests that `--part`, `--shard` and `--sample` omit."""
     selected = set(items)
     if part := config.getoption("part"):
         selected = {item for item in selected if parts.part_of(item) == part}
     if shard := config.getoption("shard"):
         selected = {item for item in selected if selection.is_in_shard(item, *shard)}
+    if config.getoption("sample"):
+        selected = selection.sample(selected, SEED)
     config.hook.pytest_deselected(items=[item for item in items if item not in selected])
     items[:] = [item for item in items if item in selected]
 

@@ -1,8 +1,10 @@
-"""How much of the suite runs: the rounds of random tests, and the shards of `--shard`."""
+"""How much of the suite runs: the rounds of random tests, the cases of `--sample`, and the shards of `--shard`."""
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable
+from random import Random
 from typing import Any
 from zlib import crc32
 
@@ -27,6 +29,18 @@ def quick_for(values: Iterable[Any], *chosen: Any) -> list[Any]:
 def narrowed(values: Iterable[Any], *chosen: Any) -> list[Any]:
     """Return the chosen values under `-m quick`, and otherwise all. For a test that already has the mark `quick`."""
     return [*(chosen if is_quick else values)]
+
+
+def sample(items: Iterable[pytest.Item], seed: int) -> set[pytest.Item]:
+    """Return a fifth of each test's cases, and at least two. Processes with the same seed make the same choice."""
+    tests: dict[str, list[pytest.Item]] = defaultdict(list)
+    for item in sorted(items, key=lambda item: item.nodeid):
+        tests[item.nodeid.partition("[")[0]].append(item)
+    random, chosen = Random(seed), set()
+    for cases in tests.values():
+        random.shuffle(cases)
+        chosen.update(cases[: max(2, len(cases) // QUICK_DIVISOR)])
+    return chosen
 
 
 def is_in_shard(item: pytest.Item, number: int, count: int) -> bool:

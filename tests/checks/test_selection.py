@@ -3,6 +3,7 @@
 import os
 import subprocess
 import sys
+from collections import Counter, namedtuple
 from types import SimpleNamespace
 
 import pytest
@@ -26,6 +27,15 @@ def test_consecutive_shards_run_every_case_once():
     shards = [[each.nodeid for each in CASES if selection.is_in_shard(each, number, 5)] for number in range(998, 1003)]
     assert all(shards)
     assert sorted(name for shard in shards for name in shard) == sorted(each.nodeid for each in CASES)
+
+
+def test_sample_has_cases_of_every_test_and_depends_only_on_the_seed():
+    case = namedtuple("case", "nodeid")
+    cases = [case(f"test_a.py::test_{count}[{number}]") for count in (1, 3, 20) for number in range(count)]
+    chosen = selection.sample(cases, 1)
+    assert sorted(Counter(each.nodeid.partition("[")[0] for each in chosen).values()) == [1, 2, 4]
+    assert selection.sample(reversed(cases), 1) == chosen
+    assert set().union(*(selection.sample(cases, seed) for seed in range(50))) == set(cases)
 
 
 def test_late_test_is_reported_as_skipped():
