@@ -86,7 +86,7 @@ test: .venv/.made ## Run the quick test suite: make test [CASES=all] [ARGS="test
 	@$(MAKE) --no-print-directory --jobs=3 build quick-programs
 	@$(TEST_SETUP) $(PY) -m pytest $(or $(ARGS),$(QUICK) $(PARALLEL)); status=$$?; \
 	echo "telha-queue: the tests took $$((SECONDS / 60)) min $$((SECONDS % 60)) s" >&2; \
-	if $(if $(ARGS)$(CASES),false,[ $$SECONDS -gt $(TEST_BUDGET_SECS) ]); then \
+	if $(if $(ARGS)$(filter all,$(CASES)),false,[ $$SECONDS -gt $(TEST_BUDGET_SECS) ]); then \
 		echo "telha-queue: warning: the quick suite should take at most $(TEST_BUDGET_SECS) s; see tests/README.md" >&2; \
 	fi; \
 	exit $$status

@@ -81,8 +81,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: ubuntu-24.04, target: test }
-          - { os: ubuntu-24.04-arm, target: test }
+          - { os: ubuntu-24.04, target: test CASES=all }
+          - { os: ubuntu-24.04-arm, target: test CASES=all }
           - { os: macos-15, target: check-platform PLATFORM=macos }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60

@@ -4,7 +4,7 @@
 
 if [ "$(uname -s)" = Darwin ]; then
     smoke python --server "$work/jobs"
-    make --no-print-directory test
+    make --no-print-directory test CASES=all
     exit
 fi
 
