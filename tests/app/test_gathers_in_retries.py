@@ -13,7 +13,6 @@ from telha_queue.model.workflow_rows import RowKeys, Rows
 from telha_queue.worker import Permanent
 from telha_queue.workflows import ChildFailed
 from tests.output_events import surviving
-from tests.selection import narrowed
 from tests.workflows.harness import Calls
 
 pytestmark = pytest.mark.quick
@@ -115,7 +114,7 @@ def test_failed_gather_that_a_retry_starts_afresh_leaves_no_results(app):
         assert (sorted(calls), [*rows.scan(rows.prefix + b"r")]) == (["bad", "good", "step"], [])
 
 
-@pytest.mark.parametrize("fault", narrowed(["kill", "full disk"], "kill"))
+@pytest.mark.parametrize("fault", ["kill", "full disk"])
 @pytest.mark.parametrize("failing_write", range(5, 12))
 def test_fault_while_a_failed_gather_is_withdrawn_changes_neither_results_nor_output(
     app, monkeypatch, fault, failing_write

@@ -15,7 +15,6 @@ from telha_queue import JobState, Queue, Scope
 from telha_queue.cli import exits
 from telha_queue.server import Server, ServerSettings
 from tests.conftest import FAST_CONFIG
-from tests.selection import quick_for
 
 ACME = Scope.named("acme")
 MODULE = """
@@ -54,7 +53,8 @@ def module(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
     return "app_tasks"
 
 
-@pytest.mark.parametrize("target", quick_for(["app_tasks", "app_tasks:ingest", "app_tasks:make"], "app_tasks"))
+@pytest.mark.quick
+@pytest.mark.parametrize("target", ["app_tasks", "app_tasks:ingest", "app_tasks:make"])
 def test_worker_runs_tasks_until_sigterm(
     telha_process: Callable[..., object], path: Path, module: str, target: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -11,7 +11,6 @@ from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import JobFailed
 from telha_queue.model.workflow_rows import Rows
 from telha_queue.workflows import ChildFailed
-from tests.selection import narrowed
 from tests.workflows.asyncio_programs import Flaky
 from tests.workflows.harness import ACME, Calls, Run, crash, finish, in_task_group, with_timeout
 
@@ -207,7 +206,7 @@ def test_failing_task_that_is_ignored_does_not_end_a_workflow_that_advances(queu
     assert run.result() == [*"abcdef"]
 
 
-@pytest.mark.parametrize("pauses", narrowed([1, 150], 1))
+@pytest.mark.parametrize("pauses", [1, 150])
 def test_count_of_a_step_that_has_returned_does_not_apply_to_a_later_one(queue, clock, pauses):
     """With many pauses, the trail drops the earlier failures."""
     calls, attempts = Calls(a=[Flaky() for _ in range(3)], b=[Flaky(), Flaky()]), []
