@@ -18,7 +18,11 @@ is_quick = False
 
 def scaled(count: int) -> int:
     """Return the number of rounds for a random or racing test: `count` in the full suite, a fifth in the quick one."""
-    return max(2, count // QUICK_DIVISOR) if is_quick else count
+    return _reduced(count) if is_quick else count
+
+
+def _reduced(count: int) -> int:
+    return max(2, count // QUICK_DIVISOR)
 
 
 def quick_for(values: Iterable[Any], *chosen: Any) -> list[Any]:
@@ -39,7 +43,7 @@ def sample(items: Iterable[pytest.Item], seed: int) -> set[pytest.Item]:
     random, chosen = Random(seed), set()
     for cases in tests.values():
         random.shuffle(cases)
-        chosen.update(cases[: max(2, len(cases) // QUICK_DIVISOR)])
+        chosen.update(cases[: _reduced(len(cases))])
     return chosen
 
 
