@@ -15,6 +15,7 @@ from telha_queue.job import DeadJob
 from telha_queue.worker import task
 from telha_queue.worker.logs import JsonFormatter
 from telha_queue.worker.monitoring import failure_log
+from tests.workflows.harness import Run, beside_a_sleeper, workflow_task
 
 
 def culprit(job):
@@ -67,6 +68,22 @@ def test_record_has_place_job_and_next_retry(queue, clock, start_worker, wait_un
     due_secs = queue.get(job.scope, job.job_id).not_before / 1e6
     assert datetime.fromisoformat(fields["retry_at"]).timestamp() == pytest.approx(due_secs, abs=0.01)
     assert not worker._executor.telemetry.open
+
+
+@pytest.mark.quick
+def test_attempt_is_that_of_a_step_whose_job_has_its_attempts_reset(queue, clock, start_worker, wait_until, caplog):
+    async def flow_function(flow):
+        await beside_a_sleeper(flow, flow.step("fetch", int, "not a number"))
+
+    def is_logged_as_dead():
+        clock.advance_us(max((run.record.not_before or 0) - queue.now_us(), 0))
+        return "is dead" in caplog.text
+
+    run = Run(queue, flow_function, max_attempts=3)
+    start_worker(workflow_task(flow_function))
+    wait_until(is_logged_as_dead)
+    assert [each.telha_job["attempt"] for each in caplog.records if each.module == "failure_log"] == [1, 2, 3]
+    assert run.record.attempts == 1
 
 
 @pytest.mark.quick

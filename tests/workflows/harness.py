@@ -2,6 +2,7 @@
 
 import asyncio
 import inspect
+import itertools
 import json
 from contextlib import suppress
 from functools import partial
@@ -100,6 +101,17 @@ async def in_first_run_after(*tasks):
     """Make the first run store the next step after these tasks, without making that step depend on them."""
     if current_flow().job.record.lease_generation == 1:
         await asyncio.wait(tasks)
+
+
+async def beside_a_sleeper(flow, awaitable):
+    """Poll until the awaitable has ended, so that each attempt stores new steps and is suspended."""
+    task = asyncio.ensure_future(awaitable)
+    for number in itertools.count():
+        await flow.step("poll", int, number)
+        await flow.sleep("pause", 1)
+        if task.done():
+            break
+    return await task
 
 
 class Run:

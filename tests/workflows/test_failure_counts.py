@@ -12,22 +12,11 @@ from telha_queue.errors import JobFailed
 from telha_queue.model.workflow_rows import Rows
 from telha_queue.workflows import ChildFailed
 from tests.workflows.asyncio_programs import Flaky
-from tests.workflows.harness import ACME, Calls, Run, crash, finish, in_task_group, with_timeout
+from tests.workflows.harness import ACME, Calls, Run, beside_a_sleeper, crash, finish, in_task_group, with_timeout
 
 pytestmark = pytest.mark.quick
 
 LIMIT_SECS = 300
-
-
-async def beside_a_sleeper(flow, awaitable):
-    """Poll until the awaitable has ended, so that each attempt stores new steps and is suspended."""
-    task = asyncio.ensure_future(awaitable)
-    for number in count():
-        await flow.step("poll", int, number)
-        await flow.sleep("pause", 1)
-        if task.done():
-            break
-    return await task
 
 
 @pytest.mark.parametrize("classes", [[Flaky], [ConnectionError], [ConnectionError, Flaky], [Flaky, ConnectionError]])

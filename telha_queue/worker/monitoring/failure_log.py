@@ -10,6 +10,7 @@ from contextlib import suppress
 from datetime import UTC, datetime
 
 from telha_queue.job import JobRecord, JobState
+from telha_queue.tasks.job import Job
 from telha_queue.tasks.outcome import (
     MAX_ERROR_CHARACTERS,
     Failed,
@@ -37,7 +38,7 @@ class FailureLog:
         self._groups: Counter[object] = Counter()
         self._lines = 0
 
-    def add(self, leased: JobRecord, stored: JobRecord, failed: Failed, error: BaseException | None) -> None:
+    def add(self, job: Job, stored: JobRecord, failed: Failed, error: BaseException | None) -> None:
         """Log a failure. `error` is its exception, if this process has it."""
         name, _, frames = failed.exceptions()[0]
         group = stored.kind, stored.state, name or failed.cause, *frames[-1:]
@@ -50,7 +51,7 @@ class FailureLog:
                 if self._lines > MAX_LINES:
                     return
         summary, _, details = failed.error.partition("\n")
-        record = _record(stored, job_fields(leased), summary)
+        record = _record(stored, job_fields(job.record) | {"attempt": job.attempt}, summary)
         if has_traceback:
             if error is not None and error.__traceback__ and len(error_message(error)) < MAX_ERROR_CHARACTERS:
                 info = type(error), error, skip_worker_frames(error.__traceback__)

@@ -67,7 +67,7 @@ class OutcomeReporter:
         try:
             is_dead = is_fatal(stored.dead_reason)
             with self._telemetry.failing(job, failed, is_dead=is_dead) as failure, timed_log_call():
-                self.failures.add(job.record, stored, *failure)
+                self.failures.add(job, stored, *failure)
         except Exception:  # a report must not stop the writer
             log.exception("job %s (%s): could not report its failure", job.job_id, job.kind)
 
