@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord, JobState
-from telha_queue.model.workflow_rows import MAX_NAME_BYTES, Rows, step_fields
+from telha_queue.model.workflow_rows import MAX_NAME_BYTES, Rows, is_count, step_fields
 from telha_queue.tasks.job import Job
 from telha_queue.workflows.steps import Step
 
@@ -66,10 +66,10 @@ def read_activity(rows: Rows, job: JobRecord) -> Activity:
     if job.state is JobState.LEASED or job.dead_reason == "cancelled":
         fields = _read(rows, rows.running_steps, job)
         listed, count = fields.get("steps"), fields.get("count")
-        if isinstance(listed, list) and all(map(_is_running_step, listed)) and _is_count(count):
+        if isinstance(listed, list) and all(map(_is_running_step, listed)) and is_count(count):
             steps = tuple(RunningStep(*each) for each in listed[:LISTED_STEPS])
             return Activity(steps, max(fields["count"], len(steps)))
-    elif job.state is JobState.DEAD and _is_count(number := _read(rows, rows.retry_step, job).get("step")):
+    elif job.state is JobState.DEAD and is_count(number := _read(rows, rows.retry_step, job).get("step")):
         return Activity(retry_step=number)
     return Activity()
 
@@ -84,7 +84,3 @@ def _is_running_step(stored: object) -> bool:
         case [str(name), int(started_at)]:
             return len(name) <= MAX_NAME_BYTES and 0 <= started_at < 2**63
     return False
-
-
-def _is_count(value: object) -> bool:
-    return type(value) is int and 0 < value < 2**32

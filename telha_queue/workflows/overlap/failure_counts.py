@@ -9,13 +9,13 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from contextlib import suppress
 from hashlib import blake2b
 
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord
-from telha_queue.model.workflow_rows import Rows, step_fields
+from telha_queue.model.workflow_rows import Rows, is_count, step_fields
 from telha_queue.tasks.job import Job
 from telha_queue.tasks.outcome import Failed, summarize
 from telha_queue.tasks.retry_classification import Permanent, classify_exception
@@ -28,6 +28,14 @@ Failure = tuple[Step | int, Exception | None]
 
 _KEPT_COUNTS = 8
 """The row has the counts of this many of the last run's likeliest causes, and as many of the highest earlier ones."""
+
+
+def possible_causes(failures: Sequence[Failure], received: Container[int], deadlines: Sequence[int]) -> list[Failure]:
+    """Return what may have ended a run. `received` has the ids of the errors that have reached the main task."""
+    causes = [(cause, error) for cause, error in failures if id(error) in received]
+    if not causes:  # the workflow may still have noticed that a task has ended
+        causes = [(cause, None) for cause, _ in failures]
+    return [*causes, *((timer, None) for timer in deadlines)]
 
 
 class FailureCounts:
@@ -50,8 +58,10 @@ class FailureCounts:
             job._write_rows([(self._rows.failure_counts, None)])
         if job.record.attempts + 1 < limit:  # the engine knows only this count
             subject = f"step {cause.name!r}" if isinstance(cause, Step) else "an asyncio timeout"
-            problem = f"{subject} has reached max_attempts ({limit} failures); retry the job once its cause is fixed"
-            raise Permanent(f"{summarize(ending)}; {problem}") from ending
+            raise Permanent(
+                f"{summarize(ending)}; {subject} has reached max_attempts ({limit} failures, although stored steps "
+                "have reset the job's attempts); retry the job once its cause is fixed"
+            ) from ending
 
     def record(self, ending: Exception, failures: Sequence[Failure]) -> Step | int | None:
         """If the error uses up an attempt, count the failures, set `Job.attempt` and return the likeliest cause."""
@@ -96,7 +106,7 @@ class FailureCounts:
         """Return the trail's length at the last failure, the count of its cause, and all counts. 0 if malformed."""
         match step_fields(self._rows.get(self._rows.failure_counts)):
             case {"event": int(event), "failures": failures, "counts": dict(counts)}:
-                if all(map(_is_count, [failures, *counts.values()])):
+                if all(map(is_count, [failures, *counts.values()])):
                     return event, failures, Counter(counts)
         return 0, 0, Counter()
 
@@ -110,7 +120,3 @@ def _is_last_failure(job: JobRecord, position: int) -> bool:
 def _is_ended_call(step: Step) -> bool:
     """Whether a row records a call that has ended. Among the markers, only that of an interrupted function does."""
     return step.ended_at is not None and (step.type == "step" or not step.is_marker)
-
-
-def _is_count(value: object) -> bool:
-    return type(value) is int and 0 <= value < 2**32

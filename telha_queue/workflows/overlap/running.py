@@ -316,6 +316,8 @@ class Running:
             self.is_after_event = replay.record_event(event.key)
         if event.is_timeout:
             self.timeouts.add(event.key)
+        if event.is_timer and not branches.is_closed:
+            replay.deadlines.on_expired(event)
         waiting.fire(event)
 
     async def deliver_error(self) -> None:

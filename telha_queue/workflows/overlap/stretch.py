@@ -10,6 +10,7 @@ from telha_queue.tasks.output_writer import OutputWriter
 from telha_queue.workflows.checkpoints import Checkpoints
 from telha_queue.workflows.history import History
 from telha_queue.workflows.overlap.calls import MAIN_ID, FlowCall, Interrupted
+from telha_queue.workflows.overlap.deadlines import Deadlines
 from telha_queue.workflows.overlap.errors import RaisedErrors
 from telha_queue.workflows.overlap.journal import Identity, Journal, identity_of, key_of
 from telha_queue.workflows.overlap.timeouts import LastTimeouts
@@ -49,6 +50,7 @@ class StretchReplay(Replay):
         """The next step stores them."""
         self.raised = RaisedErrors()
         self.last_timeouts = LastTimeouts()
+        self.deadlines = Deadlines()
         self._highest = 0
         """The highest number among the steps that have been read or stored, whether or not a call has taken them."""
         self._interruptions: dict[tuple[Hashable, int], deque[Step]] = {}
