@@ -2,13 +2,16 @@
 
 import asyncio
 from contextlib import suppress
+from itertools import pairwise
 
 import anyio
 import pytest
 
-from telha_queue import JobState
+from telha_queue import App, JobState
+from telha_queue.errors import JobFailed
+from telha_queue.model.workflow_rows import Rows
 from tests.workflows.asyncio_programs import Flaky
-from tests.workflows.harness import Calls, Run, finish, with_timeout
+from tests.workflows.harness import ACME, Calls, Run, finish, with_timeout
 
 pytestmark = pytest.mark.quick
 
@@ -59,33 +62,81 @@ async def before_a_clean_up(poll):
     await asyncio.wait_for(asyncio.to_thread(int), 60)
 
 
-def poller(flow, rounds, *, hangs_in_step=False):
+async def in_a_task_with_a_clean_up(poll):
+    await asyncio.create_task(before_a_clean_up(poll))
+
+
+def poller(flow, rounds, kind="returns"):
     """Return a function that calls more steps in each attempt, and never returns."""
 
     async def poll(name):
         for number in range(rounds):
-            await flow.step(name, int, number)
+            with suppress(ValueError):
+                await flow.step(name, int, f"not ready {number}" if kind == "raises" else number)
         never = asyncio.Event().wait
-        await (flow.step(f"{name} hangs", never) if hangs_in_step else never())
+        await (flow.step(f"{name} hangs", never) if kind == "hangs" else never())
 
     return poll
 
 
-@pytest.mark.parametrize("hangs_in_step", [True, False])
+@pytest.mark.parametrize("kind", ["returns", "raises", "hangs"])
 @pytest.mark.parametrize(
-    "until_deadline", [suppressed, moved_on, waited_for, raced, in_two_tasks, through_a_queue, before_a_clean_up]
+    "until_deadline",
+    [suppressed, moved_on, waited_for, raced, in_two_tasks, through_a_queue, in_a_task_with_a_clean_up],
 )
-def test_error_after_a_deadline_is_not_retried_forever(queue, clock, until_deadline, hangs_in_step):
+def test_error_after_a_deadline_is_not_retried_forever(queue, clock, until_deadline, kind):
     """On a busy machine, a deadline can expire before the first step. The number of runs is therefore not exact."""
     runs = []
 
     async def flow_function(flow):
         runs.append(None)
-        await until_deadline(poller(flow, len(runs), hangs_in_step=hangs_in_step))
+        await until_deadline(poller(flow, 2 * len(runs), kind))
         raise Flaky
 
     assert finish(Run(queue, flow_function, max_attempts=3), clock, runs=12).state is JobState.DEAD
     assert len(runs) >= 3
+
+
+def test_deadline_gets_max_attempts_and_as_many_after_a_retry():
+    app, times = App("unused"), []
+
+    @app.workflow(max_attempts=4)
+    async def watch(flow) -> None:
+        times.append(app.queue.now_us() // 1_000_000)
+        with suppress(TimeoutError):
+            await with_timeout(poller(flow, len(times))("a"), 0.3)
+        raise Flaky
+
+    with app.testing():
+        handle = watch.enqueue()
+        for rounds in 1, 2:
+            with pytest.raises(JobFailed, match="an asyncio timeout or sleep has reached max_attempts"):
+                handle.result(3600)
+            assert len(times) == 4 * rounds
+            handle.retry()
+    assert [round(later - earlier, -1) for earlier, later in pairwise(times[:4])] == [10, 40, 160]
+
+
+def test_deadline_is_counted_although_a_running_step_is_stored_after_it(queue, clock):
+    runs = []
+
+    async def flow_function(flow):
+        async def check(number):
+            if number == 2 * len(runs) - 1:
+                await has_ended.wait()
+
+        async def poll():
+            await asyncio.gather(flow.step("first", int), flow.step("second", int))
+            for number in range(2 * len(runs)):
+                await flow.step("poll", check, number)
+
+        runs.append(None)
+        has_ended = asyncio.Event()
+        await asyncio.wait([asyncio.create_task(poll())], timeout=SECS)
+        has_ended.set()
+        raise Flaky
+
+    assert finish(Run(queue, flow_function, max_attempts=3), clock, runs=12).state is JobState.DEAD
 
 
 @pytest.mark.parametrize("error", [Flaky, ConnectionError])
@@ -97,8 +148,13 @@ def test_step_that_fails_after_a_deadline_gets_max_attempts(queue, clock, error)
             attempts.append(flow.job.attempt)
             raise error
 
-        await suppressed(poller(flow, len(attempts) + 1))
-        await flow.step("verify", verify)
+        with suppress(TimeoutError):
+            async with asyncio.timeout(3600) as timeout:
+                for number in range(len(attempts) + 1):
+                    await flow.step("poll", int, number)
+                timeout.reschedule(asyncio.get_running_loop().time() + SECS)
+                await asyncio.Event().wait()
+        await flow.step(f"verify {len(attempts)}", verify)
 
     record = finish(Run(queue, flow_function, max_attempts=3), clock, runs=12)
     assert (record.dead_reason, attempts) == ("attempts", [1, 2, 3])
@@ -115,29 +171,43 @@ def test_each_deadline_has_attempts_of_its_own(queue, clock):
     assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
 
 
-@pytest.mark.parametrize("fails_in_step", [True, False])
-def test_heartbeat_is_not_a_deadline(queue, clock, fails_in_step):
-    """It ticks only before each error, so the same timer is never stored."""
-    failed = set()
+def test_sleep_that_begins_after_the_last_step_is_not_a_deadline(queue, clock):
+    """It has the same id in every attempt."""
+    calls = Calls(**{page: [Flaky()] for page in "abc"})
 
     async def flow_function(flow):
-        async def heartbeat():
-            while True:
-                await asyncio.sleep(SECS)  # sleep: is the heartbeat's period
-                has_ticked.set()
+        for page in "abc":
+            await flow.step("fetch", int)
+            try:
+                calls(page)
+            except Flaky:
+                await asyncio.sleep(0.001)  # sleep: stands for a clean-up
+                raise
 
-        async def save(page):
-            if page not in failed:
-                failed.add(page)
-                await has_ticked.wait()
-                raise Flaky
+    assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
 
-        has_ticked, beating = asyncio.Event(), asyncio.create_task(heartbeat())
-        try:
-            for page in range(4):
-                await flow.step("fetch", int, page)
-                await (flow.step("save", save, page) if fails_in_step else save(page))
-        finally:
-            beating.cancel()
+
+def test_timer_that_a_step_has_followed_is_not_a_deadline(queue, clock):
+    async def flow_function(flow):
+        await suppressed(poller(flow, 1))
+        await flow.step("next", int)
+        raise Flaky
+
+    (run := Run(queue, flow_function)).run()
+    rows = Rows(queue, ACME, run.job_id)
+    assert (run.record.attempts, rows.get(rows.failure_counts)) == (1, None)
+
+
+def test_sleep_beside_a_failed_item_does_not_end_a_batch_that_advances(queue, clock):
+    calls = Calls(**{page: [Flaky()] for page in "abcd"})
+
+    async def flow_function(flow):
+        async def item():
+            for page in "abcd":
+                await flow.step("fetch", calls, page)
+
+        outcome, _ = await asyncio.gather(item(), asyncio.sleep(SECS), return_exceptions=True)  # sleep: paces the batch
+        if outcome is not None:
+            raise RuntimeError("an item has failed")
 
     assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED

@@ -264,8 +264,9 @@ def test_failure_that_the_workflow_notices_without_its_error_gets_max_attempts(q
         raise RuntimeError("the task has ended")
 
     async def until_done(task):
+        has_ended = asyncio.Event()
         task.add_done_callback(lambda _: has_ended.set())
-        await (has_ended := asyncio.Event()).wait()
+        await has_ended.wait()
 
     tasks = []
     assert (finish(Run(queue, flow_function, max_attempts=3), clock, runs=20).state, calls) == (JobState.DEAD, [*"aaa"])
@@ -284,3 +285,25 @@ def test_thread_that_reports_each_error_does_not_end_a_workflow_that_advances(qu
                 raise ConnectionError
 
     assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
+
+
+def test_step_after_a_race_has_attempts_of_its_own(queue, clock):
+    """The winner uses its last attempt. The race runs in a task, so the stretch does not end after it."""
+    calls = Calls(a=[ConnectionError()], b=[ConnectionError()])
+
+    async def flow_function(flow):
+        async def hang():
+            if flow.job.attempt == 1:  # the winner's error would wait for this step
+                raise ConnectionError
+            await asyncio.Event().wait()
+
+        async def race():
+            loser = asyncio.create_task(flow.step("hang", hang))
+            await flow.step("fetch", calls, "a")
+            loser.cancel()
+            await asyncio.wait([loser])
+            await flow.step("fetch", calls, "b")
+
+        await asyncio.create_task(race())
+
+    assert (finish(Run(queue, flow_function, max_attempts=2), clock).state, calls) == (JobState.COMPLETED, [*"aabb"])

@@ -4,8 +4,8 @@ A stored step resets them, unless its own error is unhandled or its task had bee
 
 In a retry, the steps of a stretch reset the attempts only once the *first round* is over. That consists of the step
 that has failed, and of the steps that are in progress when the first one ends, because any of those may have crashed
-the worker. The write that ends the round resets them if any of its steps has returned, even if that write is of an
-error. `failure_counts` limits a failure that recurs although the attempts are reset.
+the worker. The attempts are then reset if any of those steps has returned, even if the last has failed or is cancelled.
+`failure_counts` limits a failure that recurs although the attempts are reset.
 """
 
 from __future__ import annotations
@@ -29,8 +29,6 @@ class Attempts:
         """The keys of the first round's steps that are not yet stored."""
         self._has_progress = False
         """Whether this retry has stored a step that resets the attempts once that round is over."""
-        self._failed_name: str | None = None
-        """The name of the step that has failed in the last run, once the stretch before or around it has ended."""
         self.skips_reset = False
         """True if the most recent step does not reset the attempts."""
 
@@ -47,15 +45,24 @@ class Attempts:
         self._has_progress |= not self.skips_reset
         self.skips_reset = bool(self._first_round) or not self._has_progress
 
-    def before_new_step(self, name: str, *, is_in_stretch: bool) -> None:
-        """Apply a skipped reset once the stretch has ended, unless the failed step comes next. May block."""
+    def on_cancelled(self, step: Step) -> None:
+        """Take a cancelled step, such as the loser of a race, out of the first round. May block."""
+        if self._first_round:
+            self._first_round.discard(key_of(step))
+            if self._has_progress and not self._first_round:
+                self._reset()
+
+    def before_new_step(self, *, is_in_stretch: bool) -> None:
+        """Apply a skipped reset once the stretch has ended. May block."""
         if self.skips_reset and not is_in_stretch:
-            self.skips_reset = False
-            if name != self._failed_name:
-                self._job._write_rows([], resets_attempts=True)
+            self._reset()
+
+    def _reset(self) -> None:
+        self.skips_reset = False
+        self._job._write_rows([], resets_attempts=True)
 
     def forget_failure(self) -> None:
-        """Record that the stretch in which the last run failed has ended."""
-        if (failed := self._history.failed) is not None:
-            self._failed_name = failed.name
+        """Record that the stretch in or after which the last run failed has ended."""
+        if (failed := self._history.failed) is not None and not failed.overlaps:
+            self.skips_reset = False  # a poll until a deadline stores new steps, but has only led back to that step
         self._first_round, self._history.failed = set(), None

@@ -6,35 +6,24 @@ it expires then stores further steps, which reset the job's attempts, and fails 
 
 from __future__ import annotations
 
-from telha_queue.workflows.overlap.calls import Branch, Event
+from telha_queue.workflows.overlap.calls import Event
 from telha_queue.workflows.steps import Step
 
 
 class Deadlines:
-    """A *deadline* is a timer that was pending when a new step ended, and has expired after the last one."""
+    """A *deadline* is a timer that was pending when this run stored its last step, and has expired since."""
 
     def __init__(self) -> None:
-        self._steps_ended = 0
-        self._keys: dict[int, list[int]] = {}
-        """By the id of the branch that has started the timers."""
+        self.steps_stored = 0
+        self.keys: list[int] = []
 
-    def keys(self) -> list[int]:
-        """Return the `Event.key` of each deadline."""
-        return [key for keys in self._keys.values() for key in keys]
-
-    def on_step_ended(self, step: Step) -> None:
-        """Record that a new step has returned or raised."""
+    def on_stored(self, step: Step) -> None:
+        """Record that this run has stored a step."""
         if not step.spared:  # the deadline itself may have cancelled its task, or have ended the run
-            self._steps_ended += 1
-            self._keys.clear()
+            self.steps_stored += 1
+            self.keys.clear()
 
-    def on_started(self, timer: Event, branch: Branch) -> None:
-        """Record that a branch starts a timer."""
-        timer.steps_ended = self._steps_ended
-        if branch.parent is not None:  # a task that goes on to another timer, like a heartbeat, has not ended the run
-            self._keys.pop(branch.id, None)
-
-    def on_expired(self, timer: Event) -> None:
-        """Record that a timer expires, other than in a replay."""
-        if timer.starter is not None and timer.steps_ended < self._steps_ended:
-            self._keys.setdefault(timer.starter.id, []).append(timer.key)
+    def on_event(self, event: Event) -> None:
+        """Record an event that is not replayed."""
+        if event.is_timer and event.steps_stored < self.steps_stored:
+            self.keys.append(event.key)

@@ -1,6 +1,6 @@
-"""Counts the failures of each overlapping step and timeout, because other tasks' steps reset the job's attempts.
+"""Counts the failures of each overlapping step and timer, because other tasks' steps reset the job's attempts.
 
-When a run fails, the counts of the steps and timeouts that may have caused this are increased and stored. `Job.attempt`
+When a run fails, the counts of the steps and timers that may have caused this are increased and stored. `Job.attempt`
 then continues from the count of the likeliest cause, until the attempts are next reset. The backoff therefore grows,
 and that cause gets `max_attempts`, as if no other task had run.
 """
@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Container, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from hashlib import blake2b
 
@@ -19,8 +19,8 @@ from telha_queue.model.workflow_rows import Rows, is_count, step_fields
 from telha_queue.tasks.job import Job
 from telha_queue.tasks.outcome import Failed, summarize
 from telha_queue.tasks.retry_classification import Permanent, classify_exception
-from telha_queue.workflows.overlap.calls import MAIN_ID
-from telha_queue.workflows.overlap.errors import parts_of
+from telha_queue.workflows.overlap.calls import MAIN_ID, Interrupted
+from telha_queue.workflows.overlap.errors import RaisedErrors, parts_of
 from telha_queue.workflows.steps import Step, last_retry, read_steps
 
 Failure = tuple[Step | int, Exception | None]
@@ -30,12 +30,20 @@ _KEPT_COUNTS = 8
 """The row has the counts of this many of the last run's likeliest causes, and as many of the highest earlier ones."""
 
 
-def possible_causes(failures: Sequence[Failure], received: Container[int], deadlines: Sequence[int]) -> list[Failure]:
-    """Return what may have ended a run. `received` has the ids of the errors that have reached the main task."""
-    causes = [(cause, error) for cause, error in failures if id(error) in received]
-    if not causes:  # the workflow may still have noticed that a task has ended
-        causes = [(cause, None) for cause, _ in failures]
-    return [*causes, *((timer, None) for timer in deadlines)]
+def possible_causes(
+    ending: Exception, failures: Sequence[Failure], raised: RaisedErrors, deadlines: Sequence[int]
+) -> list[Failure]:
+    """Return the steps and timers that may have made the workflow's function raise."""
+    received, uncaught = raised.behind(ending), raised.uncaught(ending)
+    known = [(cause, error) for cause, error in failures if id(error) in received]
+    # Without such an error, the workflow may still have noticed that a task has ended.
+    causes = known or [(cause, None) for cause, _ in failures]
+    # In a loop, a timer interrupts a later step in each attempt, so the step's own count would not grow.
+    timers: Sequence[int] = [error.event for _, error in known or failures if isinstance(error, Interrupted)]
+    # Beside a failed task, a timer need not be a cause. Another item of the batch may simply end with a sleep.
+    if not timers and not any(id(error) in uncaught for _, error in failures):
+        timers = deadlines
+    return [*causes, *((timer, None) for timer in timers)]
 
 
 class FailureCounts:
@@ -57,10 +65,10 @@ class FailureCounts:
         with suppress(JobError):  # a long trail can drop the operator's retry, which would give the causes new keys
             job._write_rows([(self._rows.failure_counts, None)])
         if job.record.attempts + 1 < limit:  # the engine knows only this count
-            subject = f"step {cause.name!r}" if isinstance(cause, Step) else "an asyncio timeout"
+            subject = f"step {cause.name!r}" if isinstance(cause, Step) else "an asyncio timeout or sleep"
             raise Permanent(
-                f"{summarize(ending)}; {subject} has reached max_attempts ({limit} failures, although stored steps "
-                "have reset the job's attempts); retry the job once its cause is fixed"
+                f"{summarize(ending)}; {subject} has reached max_attempts ({limit} failures); the job's own count "
+                "is lower because stored steps reset it. Retry the job once the cause is fixed"
             ) from ending
 
     def record(self, ending: Exception, failures: Sequence[Failure]) -> Step | int | None:
@@ -90,7 +98,7 @@ class FailureCounts:
         A loop can make equal calls, and a failed step's arguments can change. A step is therefore known by its name,
         its task, and the number of steps that its task has stored.
 
-        A cause without an error is only a guess. It has a separate key, so that its earlier failures do not count.
+        A cause without an error is only a guess. It is counted separately from the failures that have one.
         """
         job, by_key = self._job, {}
         stored = filter(_is_ended_call, read_steps(job.queue, job.scope, job.job_id))

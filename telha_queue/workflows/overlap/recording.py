@@ -57,7 +57,7 @@ class RecordingReplay(StretchReplay):
         self._last_number = max(self._last_number, self._highest)
         if step_type != "step" and self.open_step is not None:
             raise self._open_step_mismatch(f"reached {step_type} {call.name!r}")
-        self._attempts.before_new_step(call.name, is_in_stretch=self.is_in_stretch)
+        self._attempts.before_new_step(is_in_stretch=self.is_in_stretch)
         if step_type == "step" and self.is_in_stretch:  # it gets its number and its events when it ends
             return self._create(step_type, call.name, digest, arguments)
         events = () if step_type == "restart" else self._take_events(FEW_EVENTS)

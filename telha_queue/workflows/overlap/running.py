@@ -316,8 +316,7 @@ class Running:
             self.is_after_event = replay.record_event(event.key)
         if event.is_timeout:
             self.timeouts.add(event.key)
-        if event.is_timer and not branches.is_closed:
-            replay.deadlines.on_expired(event)
+        replay.deadlines.on_event(event)
         waiting.fire(event)
 
     async def deliver_error(self) -> None:
