@@ -211,3 +211,25 @@ def test_sleep_beside_a_failed_item_does_not_end_a_batch_that_advances(queue, cl
             raise RuntimeError("an item has failed")
 
     assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
+
+
+def test_sleep_beside_an_item_that_times_out_does_not_end_a_batch_that_advances(queue, clock):
+    tried = set()
+
+    async def fetch(page):
+        if page not in tried:
+            tried.add(page)
+            await asyncio.Event().wait()
+
+    async def flow_function(flow):
+        async def item():
+            with suppress(TimeoutError):
+                for page in "abcd":
+                    await with_timeout(flow.step("fetch", fetch, page), SECS)
+                return True
+
+        is_complete, _ = await asyncio.gather(item(), asyncio.sleep(2 * SECS))  # sleep: paces the batch
+        if not is_complete:
+            raise RuntimeError("an item has timed out")
+
+    assert finish(Run(queue, flow_function, max_attempts=3), clock, runs=12).state is JobState.COMPLETED
