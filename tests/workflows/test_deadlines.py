@@ -72,14 +72,15 @@ def poller(flow, rounds, kind="returns"):
     async def poll(name):
         for number in range(rounds):
             with suppress(ValueError):
-                await flow.step(name, int, f"not ready {number}" if kind == "raises" else number)
+                step = flow.step(name, int, f"not ready {number}" if kind.startswith("raises") else number)
+                await (asyncio.create_task(step) if kind == "raises in a task" else step)
         never = asyncio.Event().wait
         await (flow.step(f"{name} hangs", never) if kind == "hangs" else never())
 
     return poll
 
 
-@pytest.mark.parametrize("kind", ["returns", "raises", "hangs"])
+@pytest.mark.parametrize("kind", ["returns", "raises", "raises in a task", "hangs"])
 @pytest.mark.parametrize(
     "until_deadline",
     [suppressed, moved_on, waited_for, raced, in_two_tasks, through_a_queue, in_a_task_with_a_clean_up],
@@ -165,6 +166,7 @@ def test_each_deadline_has_attempts_of_its_own(queue, clock):
 
     async def flow_function(flow):
         for page in "abc":
+            await flow.step("begin", int)  # on a busy machine, the deadline can expire before any other is stored
             await suppressed(poller(flow, 1))
             calls(page)
 
@@ -199,10 +201,14 @@ def test_timer_that_a_step_has_followed_is_not_a_deadline(queue, clock):
 
 
 def test_sleep_beside_a_failed_item_does_not_end_a_batch_that_advances(queue, clock):
+    """The error that the item handles is merely replayed in the retries."""
     calls = Calls(**{page: [Flaky()] for page in "abcd"})
 
     async def flow_function(flow):
         async def item():
+            with suppress(ValueError):
+                await flow.step("optional", int, "not a number")
+            await flow.step("prepare", int)
             for page in "abcd":
                 await flow.step("fetch", calls, page)
 
@@ -216,16 +222,13 @@ def test_sleep_beside_a_failed_item_does_not_end_a_batch_that_advances(queue, cl
 def test_sleep_beside_an_item_that_times_out_does_not_end_a_batch_that_advances(queue, clock):
     tried = set()
 
-    async def fetch(page):
-        if page not in tried:
-            tried.add(page)
-            await asyncio.Event().wait()
-
     async def flow_function(flow):
         async def item():
             with suppress(TimeoutError):
                 for page in "abcd":
-                    await with_timeout(flow.step("fetch", fetch, page), SECS)
+                    fetch, secs = (int, 3600) if page in tried else (asyncio.Event().wait, SECS)
+                    tried.add(page)
+                    await with_timeout(flow.step(page, fetch), secs)
                 return True
 
         is_complete, _ = await asyncio.gather(item(), asyncio.sleep(2 * SECS))  # sleep: paces the batch

@@ -46,23 +46,22 @@ class Attempts:
         self.skips_reset = bool(self._first_round) or not self._has_progress
 
     def on_cancelled(self, step: Step) -> None:
-        """Take a cancelled step, such as the loser of a race, out of the first round. May block."""
+        """Take a cancelled step, such as the loser of a race, out of the first round.
+
+        The reset waits for the next step, because the end of the run, as after the job's timeout, cancels steps too.
+        """
         if self._first_round:
             self._first_round.discard(key_of(step))
-            if self._has_progress and not self._first_round:
-                self._reset()
 
     def before_new_step(self, *, is_in_stretch: bool) -> None:
-        """Apply a skipped reset once the stretch has ended. May block."""
-        if self.skips_reset and not is_in_stretch:
-            self._reset()
-
-    def _reset(self) -> None:
-        self.skips_reset = False
-        self._job._write_rows([], resets_attempts=True)
+        """Apply a skipped reset once the first round or the stretch has ended. May block."""
+        is_due = self._has_progress and not self._first_round and self._job.record.attempts
+        if self.skips_reset and (is_due or not is_in_stretch):
+            self.skips_reset = False
+            self._job._write_rows([], resets_attempts=True)
 
     def forget_failure(self) -> None:
         """Record that the stretch in or after which the last run failed has ended."""
         if (failed := self._history.failed) is not None and not failed.overlaps:
-            self.skips_reset = False  # a poll until a deadline stores new steps, but has only led back to that step
+            self.skips_reset = False  # a poll until a deadline stores new steps, but may only lead back to that step
         self._first_round, self._history.failed = set(), None

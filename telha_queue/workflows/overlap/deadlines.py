@@ -16,6 +16,9 @@ class Deadlines:
     def __init__(self) -> None:
         self.steps_stored = 0
         self.keys: list[int] = []
+        """The `Event.key` of each deadline."""
+        self.has_handled_error = False
+        """Whether this run has handled an error after replaying its stored steps."""
 
     def on_stored(self, step: Step) -> None:
         """Record that this run has stored a step."""

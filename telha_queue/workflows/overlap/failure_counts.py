@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from contextlib import suppress
 from hashlib import blake2b
 
@@ -20,7 +20,8 @@ from telha_queue.tasks.job import Job
 from telha_queue.tasks.outcome import Failed, summarize
 from telha_queue.tasks.retry_classification import Permanent, classify_exception
 from telha_queue.workflows.overlap.calls import MAIN_ID, Interrupted
-from telha_queue.workflows.overlap.errors import RaisedErrors, parts_of
+from telha_queue.workflows.overlap.deadlines import Deadlines
+from telha_queue.workflows.overlap.errors import parts_of
 from telha_queue.workflows.steps import Step, last_retry, read_steps
 
 Failure = tuple[Step | int, Exception | None]
@@ -30,19 +31,17 @@ _KEPT_COUNTS = 8
 """The row has the counts of this many of the last run's likeliest causes, and as many of the highest earlier ones."""
 
 
-def possible_causes(
-    ending: Exception, failures: Sequence[Failure], raised: RaisedErrors, deadlines: Sequence[int]
-) -> list[Failure]:
-    """Return the steps and timers that may have made the workflow's function raise."""
-    received, uncaught = raised.behind(ending), raised.uncaught(ending)
+def possible_causes(failures: Sequence[Failure], received: Container[int], deadlines: Deadlines) -> list[Failure]:
+    """Return what may have ended a run. `received` has the ids of the errors that have reached the main task."""
     known = [(cause, error) for cause, error in failures if id(error) in received]
     # Without such an error, the workflow may still have noticed that a task has ended.
     causes = known or [(cause, None) for cause, _ in failures]
     # In a loop, a timer interrupts a later step in each attempt, so the step's own count would not grow.
-    timers: Sequence[int] = [error.event for _, error in known or failures if isinstance(error, Interrupted)]
-    # Beside a failed task, a timer need not be a cause. Another item of the batch may simply end with a sleep.
-    if not timers and not any(id(error) in uncaught for _, error in failures):
-        timers = deadlines
+    timers = [error.event for _, error in known or failures if isinstance(error, Interrupted)]
+    # A failure is a better explanation than a deadline, which may be the closing sleep of another item in a batch.
+    # The exception is a workflow that goes on after errors, such as one that polls until a step succeeds.
+    if not failures or deadlines.has_handled_error:
+        timers += deadlines.keys
     return [*causes, *((timer, None) for timer in timers)]
 
 
