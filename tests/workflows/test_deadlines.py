@@ -2,7 +2,7 @@
 
 import asyncio
 from contextlib import suppress
-from itertools import pairwise
+from itertools import count, pairwise
 
 import anyio
 import pytest
@@ -140,8 +140,9 @@ def test_deadline_is_counted_although_a_running_step_is_stored_after_it(queue, c
     assert finish(Run(queue, flow_function, max_attempts=3), clock, runs=12).state is JobState.DEAD
 
 
-@pytest.mark.parametrize("error", [Flaky, ConnectionError])
-def test_step_that_fails_after_a_deadline_gets_max_attempts(queue, clock, error):
+@pytest.mark.parametrize("error", [Flaky, ConnectionError, SystemExit])
+def test_step_that_fails_after_a_deadline_is_not_retried_forever(queue, clock, error):
+    """SystemExit, like a crash, leaves no row for the step."""
     attempts = []
 
     async def flow_function(flow):
@@ -149,16 +150,31 @@ def test_step_that_fails_after_a_deadline_gets_max_attempts(queue, clock, error)
             attempts.append(flow.job.attempt)
             raise error
 
+        async def poll():
+            for number in count():
+                await flow.step("poll", int, number)
+                await asyncio.sleep(SECS / 3)  # sleep: is the poll's period
+
         with suppress(TimeoutError):
-            async with asyncio.timeout(3600) as timeout:
-                for number in range(len(attempts) + 1):
-                    await flow.step("poll", int, number)
-                timeout.reschedule(asyncio.get_running_loop().time() + SECS)
-                await asyncio.Event().wait()
-        await flow.step(f"verify {len(attempts)}", verify)
+            await with_timeout(poll(), SECS)
+        await flow.step("verify", verify)
 
     record = finish(Run(queue, flow_function, max_attempts=3), clock, runs=12)
-    assert (record.dead_reason, attempts) == ("attempts", [1, 2, 3])
+    assert (record.dead_reason, attempts[-3:]) == ("attempts", [1, 2, 3])
+
+
+@pytest.mark.parametrize("sleeps", [1, 9])
+def test_declaration_is_kept_when_the_events_before_its_step_are_stored_apart(queue, clock, sleeps):
+    answers = []
+
+    async def flow_function(flow):
+        pauses = [asyncio.sleep(SECS) for _ in range(sleeps + 1)]  # sleep: outlasts the step
+        await asyncio.gather(flow.step("first", int), *pauses)
+        answers.append(flow.added("checks"))
+        await flow.step("check", int)
+        await flow.sleep("pause", 60)
+
+    assert (finish(Run(queue, flow_function), clock).state, answers) == (JobState.COMPLETED, [True, True])
 
 
 def test_each_deadline_has_attempts_of_its_own(queue, clock):

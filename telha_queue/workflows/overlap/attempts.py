@@ -4,8 +4,8 @@ A stored step resets them, unless its own error is unhandled or its task had bee
 
 In a retry, the steps of a stretch reset the attempts only once the *first round* is over. That consists of the step
 that has failed, and of the steps that are in progress when the first one ends, because any of those may have crashed
-the worker. The attempts are then reset if any of those steps has returned, even if the last has failed or is cancelled.
-`failure_counts` limits a failure that recurs although the attempts are reset.
+the worker. The attempts are then reset if any of those steps has returned. If the round ends with a cancellation, that
+happens when the next step begins. `failure_counts` limits a failure that recurs although the attempts are reset.
 """
 
 from __future__ import annotations
@@ -61,7 +61,5 @@ class Attempts:
             self._job._write_rows([], resets_attempts=True)
 
     def forget_failure(self) -> None:
-        """Record that the stretch in or after which the last run failed has ended."""
-        if (failed := self._history.failed) is not None and not failed.overlaps:
-            self.skips_reset = False  # a poll until a deadline stores new steps, but may only lead back to that step
+        """Record that the stretch in which the last run failed has ended."""
         self._first_round, self._history.failed = set(), None

@@ -58,11 +58,14 @@ class RecordingReplay(StretchReplay):
         if step_type != "step" and self.open_step is not None:
             raise self._open_step_mismatch(f"reached {step_type} {call.name!r}")
         self._attempts.before_new_step(is_in_stretch=self.is_in_stretch)
-        if step_type == "step" and self.is_in_stretch:  # it gets its number and its events when it ends
-            return self._create(step_type, call.name, digest, arguments)
-        events = () if step_type == "restart" else self._take_events(FEW_EVENTS)
         step = self._create(step_type, call.name, digest, arguments)
-        return self._in_order(step, call, events) if self.is_in_stretch or events else step
+        if step_type == "step" and self.is_in_stretch:  # it gets its number and its events when it ends
+            return step
+        if step_type == "restart" or not (self.is_in_stretch or self.new_events):
+            return step
+        # A deadline is stored before the function runs. If that fails, the retry would otherwise poll again.
+        events = self._take_events(0 if step_type == "step" and self.deadlines.keys else FEW_EVENTS)
+        return self._in_order(step, call, events, number=max(step.number, self._last_number + 1))
 
     def record_event(self, key: int) -> bool:
         """Store an event with the next step, unless stored steps come after it. Returns whether it will be stored."""
@@ -75,7 +78,7 @@ class RecordingReplay(StretchReplay):
         return bool(self._ahead) or (self.journal.is_strict and self.expected is not None)
 
     def _in_order(self, step: Step, call: FlowCall, events: tuple[int, ...], **fields: Any) -> Step:
-        if self.is_in_stretch and step.type != "restart":
+        if self.is_in_stretch:
             fields.update(overlaps=True, caller=call.caller, alike=call.is_alike, spared=call.is_spared)
         return step._replace(events=events, **fields)
 
