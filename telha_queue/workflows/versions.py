@@ -21,6 +21,10 @@ class Declarations:
             self._after, self._passed = number, []
         return self._passed
 
+    def move(self, number: int, later_number: int) -> None:
+        """Let those after one step count as being after a later row."""
+        self._passed, self._after = self.since(number), later_number
+
     def added(self, name: str, number: int, following: Step | None) -> bool:
         """Return whether an added step runs. One that was stored without a declaration is recognized by its name."""
         is_added = (

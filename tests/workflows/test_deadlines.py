@@ -2,7 +2,7 @@
 
 import asyncio
 from contextlib import suppress
-from itertools import count, pairwise
+from itertools import pairwise
 
 import anyio
 import pytest
@@ -140,8 +140,9 @@ def test_deadline_is_counted_although_a_running_step_is_stored_after_it(queue, c
     assert finish(Run(queue, flow_function, max_attempts=3), clock, runs=12).state is JobState.DEAD
 
 
+@pytest.mark.parametrize("status", ["1", "not ready"])
 @pytest.mark.parametrize("error", [Flaky, ConnectionError, SystemExit])
-def test_step_that_fails_after_a_deadline_is_not_retried_forever(queue, clock, error):
+def test_step_that_fails_after_a_deadline_is_not_retried_forever(queue, clock, error, status):
     """SystemExit, like a crash, leaves no row for the step."""
     attempts = []
 
@@ -151,8 +152,9 @@ def test_step_that_fails_after_a_deadline_is_not_retried_forever(queue, clock, e
             raise error
 
         async def poll():
-            for number in count():
-                await flow.step("poll", int, number)
+            while True:
+                with suppress(ValueError):
+                    await flow.step("poll", int, status)
                 await asyncio.sleep(SECS / 3)  # sleep: is the poll's period
 
         with suppress(TimeoutError):
@@ -163,18 +165,34 @@ def test_step_that_fails_after_a_deadline_is_not_retried_forever(queue, clock, e
     assert (record.dead_reason, attempts[-3:]) == ("attempts", [1, 2, 3])
 
 
-@pytest.mark.parametrize("sleeps", [1, 9])
-def test_declaration_is_kept_when_the_events_before_its_step_are_stored_apart(queue, clock, sleeps):
-    answers = []
+async def outlasting_sleep(flow):
+    await asyncio.gather(flow.step("first", int), asyncio.sleep(SECS))  # sleep: outlasts the step
+
+
+async def many_sleeps(flow):
+    await asyncio.gather(*(asyncio.sleep(0.001) for _ in range(9)))  # sleep: they do not fit in a step's row
+
+
+async def interrupted_step(flow):
+    await suppressed(poller(flow, 1, "hangs"))
+
+
+@pytest.mark.parametrize("is_declared_first", [False, True])
+@pytest.mark.parametrize("failures", [0, 1])
+@pytest.mark.parametrize("store_marker", [outlasting_sleep, many_sleeps, interrupted_step])
+def test_declaration_beside_a_marker_keeps_its_answer(queue, clock, store_marker, failures, is_declared_first):
+    answers, calls = [], Calls(a=[Flaky() for _ in range(failures)])
 
     async def flow_function(flow):
-        pauses = [asyncio.sleep(SECS) for _ in range(sleeps + 1)]  # sleep: outlasts the step
-        await asyncio.gather(flow.step("first", int), *pauses)
+        if is_declared_first:
+            answers.append(flow.added("markers"))
+        await store_marker(flow)
         answers.append(flow.added("checks"))
-        await flow.step("check", int)
+        await flow.step("check", calls, "a")
         await flow.sleep("pause", 60)
 
-    assert (finish(Run(queue, flow_function), clock).state, answers) == (JobState.COMPLETED, [True, True])
+    assert finish(Run(queue, flow_function), clock).state is JobState.COMPLETED
+    assert answers == [True] * (2 + failures) * (1 + is_declared_first)
 
 
 def test_each_deadline_has_attempts_of_its_own(queue, clock):

@@ -1,6 +1,6 @@
 """Finds the timers that may have ended a run, although the workflow's error does not show it.
 
-A timer is stored with the next step. If the run fails before any, the retry starts that timer again. A loop that polls until
+A timer is stored with the next step. If the run fails first, the retry starts that timer again. A loop that polls until
 it expires then stores further steps, which reset the job's attempts, and fails in the same way.
 """
 

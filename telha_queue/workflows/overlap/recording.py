@@ -54,18 +54,17 @@ class RecordingReplay(StretchReplay):
         return step
 
     def _create_for(self, call: FlowCall, step_type: str, digest: str, arguments: Call | None) -> Step:
-        self._last_number = max(self._last_number, self._highest)
+        self._pass_unreceived()
         if step_type != "step" and self.open_step is not None:
             raise self._open_step_mismatch(f"reached {step_type} {call.name!r}")
         self._attempts.before_new_step(is_in_stretch=self.is_in_stretch)
-        step = self._create(step_type, call.name, digest, arguments)
         if step_type == "step" and self.is_in_stretch:  # it gets its number and its events when it ends
-            return step
-        if step_type == "restart" or not (self.is_in_stretch or self.new_events):
-            return step
-        # A deadline is stored before the function runs. If that fails, the retry would otherwise poll again.
-        events = self._take_events(0 if step_type == "step" and self.deadlines.keys else FEW_EVENTS)
-        return self._in_order(step, call, events, number=max(step.number, self._last_number + 1))
+            return self._create(step_type, call.name, digest, arguments)
+        # A deadline is stored before a function runs. If that fails, the retry would otherwise poll again.
+        room = 0 if step_type == "step" and self.deadlines.keys else FEW_EVENTS
+        events = () if step_type == "restart" else self._take_events(room)
+        step = self._create(step_type, call.name, digest, arguments)
+        return self._in_order(step, call, events) if self.is_in_stretch or events else step
 
     def record_event(self, key: int) -> bool:
         """Store an event with the next step, unless stored steps come after it. Returns whether it will be stored."""
@@ -78,7 +77,7 @@ class RecordingReplay(StretchReplay):
         return bool(self._ahead) or (self.journal.is_strict and self.expected is not None)
 
     def _in_order(self, step: Step, call: FlowCall, events: tuple[int, ...], **fields: Any) -> Step:
-        if self.is_in_stretch:
+        if self.is_in_stretch and step.type != "restart":
             fields.update(overlaps=True, caller=call.caller, alike=call.is_alike, spared=call.is_spared)
         return step._replace(events=events, **fields)
 
@@ -106,7 +105,8 @@ class RecordingReplay(StretchReplay):
         marker, row = self._marker(number := self._last_number + 1, name, events=events)
         self.job._retrying(partial(self.job._write_rows, [(self.rows.step(number), row)]))
         self._history.remember(marker, len(row))
-        self._last_number = self._highest = number
+        self._highest = number
+        self._pass_unreceived()
 
     def _marker(self, number: int, name: str, **fields: Any) -> tuple[Step, bytes]:
         now_us = self.queue.now_us()

@@ -239,6 +239,7 @@ class Running:
         if self._has_halted_for(request):
             self._branches.wake()
             return
+        request.call.is_interrupted = True
         self.failed.pop(request, None)
         self.final_errors.pop(request, None)
         if request in self.functions and request.function_task is not None:

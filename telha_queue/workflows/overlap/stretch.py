@@ -208,7 +208,13 @@ class StretchReplay(Replay):
         self._interruptions.clear()
         self.raised.clear()
         self.is_in_stretch = self.has_overlapped = False
-        self._last_number = max(self._last_number, self._highest)
+        self._pass_unreceived()
+
+    def _pass_unreceived(self) -> None:
+        """Go past the rows that no call has received, such as markers. The declarations stay with the next step."""
+        if self._highest > self._last_number:
+            self._declarations.move(self._last_number, self._highest)
+            self._last_number = self._highest
 
     def mismatch(self, call: FlowCall, step: Step) -> StepMismatch:
         """Return the error for a run that makes a call while a stored step remains that no call has taken."""
