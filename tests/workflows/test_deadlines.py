@@ -118,6 +118,41 @@ def test_deadline_gets_max_attempts_and_as_many_after_a_retry():
     assert [round(later - earlier, -1) for earlier, later in pairwise(times[:4])] == [10, 40, 160]
 
 
+@pytest.mark.parametrize("ending", ["step", "sleep", "return"])
+def test_poll_reaches_its_deadline_although_a_test_replays_the_workflow(ending):
+    app, runs = App("unused"), []
+
+    @app.workflow(max_attempts=1)
+    async def watch(flow) -> str:
+        async def poll():
+            while True:
+                await flow.step("poll", int)
+                await asyncio.sleep(SECS / 5)  # sleep: is the poll's period
+
+        runs.append(None)
+        assert len(runs) < 10
+        with suppress(TimeoutError):
+            await with_timeout(poll(), SECS)
+        if ending != "return":
+            await (flow.step("next", int) if ending == "step" else flow.sleep("pause", 1))
+        return "late"
+
+    with app.testing(replay=True):
+        assert watch.enqueue().result(3600) == "late"
+
+
+def test_changed_step_within_a_timeout_fails_a_test_that_replays_the_workflow():
+    app, runs = App("unused"), []
+
+    @app.workflow()
+    async def watch(flow) -> None:
+        runs.append(None)
+        await with_timeout(flow.step("fetch", int, len(runs)), 3600)
+
+    with app.testing(replay=True), pytest.raises(JobFailed, match="ReplayDiffers"):
+        watch.enqueue().result(3600)
+
+
 def test_deadline_is_counted_although_a_running_step_is_stored_after_it(queue, clock):
     runs = []
 
