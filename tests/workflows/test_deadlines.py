@@ -141,13 +141,38 @@ def test_poll_reaches_its_deadline_although_a_test_replays_the_workflow(ending):
         assert watch.enqueue().result(3600) == "late"
 
 
-def test_changed_step_within_a_timeout_fails_a_test_that_replays_the_workflow():
+def test_step_that_times_out_runs_once_although_a_test_replays_the_workflow():
+    app, calls = App("unused"), []
+
+    @app.workflow()
+    async def watch(flow) -> None:
+        async def hang():
+            calls.append(None)
+            await asyncio.Event().wait()
+
+        await with_timeout(flow.step("first", int), 3600)
+        with suppress(TimeoutError):
+            await with_timeout(flow.step("hang", hang), SECS)
+
+    with app.testing(replay=True):
+        watch.enqueue().result(3600)
+    assert len(calls) <= 1  # on a busy machine, the timeout can expire before the function is called
+
+
+@pytest.mark.parametrize("is_within", [True, False], ids=["within", "before"])
+def test_changed_step_beside_a_timeout_fails_a_test_that_replays_the_workflow(is_within):
     app, runs = App("unused"), []
 
     @app.workflow()
     async def watch(flow) -> None:
         runs.append(None)
-        await with_timeout(flow.step("fetch", int, len(runs)), 3600)
+        if is_within:
+            async with asyncio.timeout(3600):
+                await flow.step("fetch", int, len(runs))
+                await flow.step("next", int)
+        else:
+            await flow.step("fetch", int, len(runs))
+            await suppressed(poller(flow, 2))
 
     with app.testing(replay=True), pytest.raises(JobFailed, match="ReplayDiffers"):
         watch.enqueue().result(3600)

@@ -19,6 +19,8 @@ class Deadlines:
         """The `Event.key` of each deadline."""
         self.has_handled_error = False
         """Whether this run has handled an error after replaying its stored steps."""
+        self.is_pending = False
+        """In a test with `replay=True`, whether a timer that would be a deadline was pending at the last call."""
 
     def on_stored(self, step: Step) -> None:
         """Record that this run has stored a step."""
@@ -28,5 +30,9 @@ class Deadlines:
 
     def on_event(self, event: Event) -> None:
         """Record an event that is not replayed."""
-        if event.is_timer and event.steps_stored < self.steps_stored:
+        if self.is_deadline(event):
             self.keys.append(event.key)
+
+    def is_deadline(self, event: Event) -> bool:
+        """Whether an event is a deadline, or would be one if it came now."""
+        return event.is_timer and event.steps_stored < self.steps_stored
