@@ -141,7 +141,8 @@ def test_poll_reaches_its_deadline_although_a_test_replays_the_workflow(ending):
         assert watch.enqueue().result(3600) == "late"
 
 
-def test_step_that_times_out_runs_once_although_a_test_replays_the_workflow():
+@pytest.mark.parametrize("overall_secs", [None, 3600])
+def test_step_that_times_out_runs_once_although_a_test_replays_the_workflow(overall_secs):
     app, calls = App("unused"), []
 
     @app.workflow()
@@ -150,9 +151,10 @@ def test_step_that_times_out_runs_once_although_a_test_replays_the_workflow():
             calls.append(None)
             await asyncio.Event().wait()
 
-        await with_timeout(flow.step("first", int), 3600)
-        with suppress(TimeoutError):
-            await with_timeout(flow.step("hang", hang), SECS)
+        async with asyncio.timeout(overall_secs):
+            await with_timeout(flow.step("first", int), 3600)
+            with suppress(TimeoutError):
+                await with_timeout(flow.step("hang", hang), SECS)
 
     with app.testing(replay=True):
         watch.enqueue().result(3600)

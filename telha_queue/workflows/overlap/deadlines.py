@@ -20,16 +20,20 @@ class Deadlines:
         self.has_handled_error = False
         """Whether this run has handled an error after replaying its stored steps."""
         self.is_pending = False
-        """In a test with `replay=True`, whether a timer that would be a deadline was pending at the last call."""
+        """In a test with `replay=True`, whether a possible deadline was pending at the last call in a stretch."""
+        self.has_timed_out = False
+        """Whether any timeout has expired since the last step was stored, even one that began after it."""
 
     def on_stored(self, step: Step) -> None:
         """Record that this run has stored a step."""
         if not step.spared:  # the deadline itself may have cancelled its task, or have ended the run
             self.steps_stored += 1
             self.keys.clear()
+            self.has_timed_out = False
 
     def on_event(self, event: Event) -> None:
         """Record an event that is not replayed."""
+        self.has_timed_out |= event.is_timeout
         if self.is_deadline(event):
             self.keys.append(event.key)
 
