@@ -1,6 +1,7 @@
 """A workflow that polls until a deadline and then fails gets `max_attempts`, although each attempt stores new steps."""
 
 import asyncio
+import threading
 from contextlib import suppress
 from itertools import pairwise
 
@@ -10,6 +11,7 @@ import pytest
 from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
 from telha_queue.model.workflow_rows import Rows
+from telha_queue.workflows.steps import read_steps
 from tests.workflows.asyncio_programs import Flaky
 from tests.workflows.harness import ACME, Calls, Run, finish, with_timeout
 
@@ -37,6 +39,12 @@ async def raced(poll):
     tasks = asyncio.create_task(poll("a")), asyncio.create_task(asyncio.sleep(SECS))  # sleep: is the deadline
     await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
     tasks[0].cancel()
+
+
+async def until_a_thread_ends(poll):
+    polling = asyncio.create_task(poll("a"))
+    await asyncio.to_thread(threading.Event().wait, SECS)
+    polling.cancel()
 
 
 async def in_two_tasks(poll):
@@ -83,7 +91,16 @@ def poller(flow, rounds, kind="returns"):
 @pytest.mark.parametrize("kind", ["returns", "raises", "raises in a task", "hangs"])
 @pytest.mark.parametrize(
     "until_deadline",
-    [suppressed, moved_on, waited_for, raced, in_two_tasks, through_a_queue, in_a_task_with_a_clean_up],
+    [
+        suppressed,
+        moved_on,
+        waited_for,
+        raced,
+        until_a_thread_ends,
+        in_two_tasks,
+        through_a_queue,
+        in_a_task_with_a_clean_up,
+    ],
 )
 def test_error_after_a_deadline_is_not_retried_forever(queue, clock, until_deadline, kind):
     """On a busy machine, a deadline can expire before the first step. The number of runs is therefore not exact."""
@@ -111,7 +128,7 @@ def test_deadline_gets_max_attempts_and_as_many_after_a_retry():
     with app.testing():
         handle = watch.enqueue()
         for rounds in 1, 2:
-            with pytest.raises(JobFailed, match="an asyncio timeout or sleep has reached max_attempts"):
+            with pytest.raises(JobFailed, match="an asyncio timeout, sleep or thread has reached max_attempts"):
                 handle.result(3600)
             assert len(times) == 4 * rounds
             handle.retry()
@@ -139,6 +156,23 @@ def test_poll_reaches_its_deadline_although_a_test_replays_the_workflow(ending):
 
     with app.testing(replay=True):
         assert watch.enqueue().result(3600) == "late"
+
+
+def test_poll_outlasts_a_thread_although_a_test_replays_the_workflow():
+    app, runs = App("unused"), []
+
+    @app.workflow(max_attempts=1)
+    async def watch(flow) -> str:
+        runs.append(None)
+        assert len(runs) < 10
+        work = asyncio.create_task(asyncio.to_thread(threading.Event().wait, 4 * SECS))
+        while not work.done():
+            await flow.step("report", int)
+            await asyncio.sleep(SECS / 5)  # sleep: is the poll's period
+        return "done"
+
+    with app.testing(replay=True):
+        assert watch.enqueue().result(3600) == "done"
 
 
 @pytest.mark.parametrize("overall_secs", [None, 3600])
@@ -225,6 +259,50 @@ def test_step_that_fails_after_a_deadline_is_not_retried_forever(queue, clock, e
 
     record = finish(Run(queue, flow_function, max_attempts=3), clock, runs=12)
     assert (record.dead_reason, attempts[-3:]) == ("attempts", [1, 2, 3])
+
+
+async def in_a_task(flow, work):
+    await asyncio.create_task(work)
+
+
+async def under_a_timeout(flow, work):
+    await with_timeout(work, 3600)
+
+
+async def beside_an_idle_task(flow, work):
+    await asyncio.gather(work, asyncio.Event().wait())
+
+
+@pytest.mark.parametrize("until_deadline", [suppressed, waited_for, until_a_thread_ends])
+@pytest.mark.parametrize("surround", [in_a_task, under_a_timeout, beside_an_idle_task])
+def test_step_that_crashes_after_a_deadline_in_a_stretch_is_not_retried_forever(queue, clock, surround, until_deadline):
+    attempts = []
+
+    async def flow_function(flow):
+        async def crash():
+            attempts.append(flow.job.attempt)
+            raise SystemExit
+
+        async def work():
+            await until_deadline(poller(flow, 2 * len(attempts) + 2))
+            await flow.step("verify", crash)
+
+        await surround(flow, work())
+
+    record = finish(Run(queue, flow_function, max_attempts=3), clock, runs=12)
+    assert (record.dead_reason, attempts[-2:]) == ("attempts", [2, 3])
+
+
+def test_first_attempt_of_a_batch_stores_no_marker_for_its_sleeps(queue):
+    async def flow_function(flow):
+        async def item(number):
+            await asyncio.sleep(number * SECS / 5)  # sleep: staggers the items
+            await flow.step("fetch", int, number)
+
+        await asyncio.gather(*map(item, range(4)))
+
+    (run := Run(queue, flow_function)).run()
+    assert [step.name for step in read_steps(queue, ACME, run.job_id)] == ["fetch"] * 4
 
 
 async def outlasting_sleep(flow):

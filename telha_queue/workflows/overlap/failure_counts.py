@@ -1,6 +1,6 @@
-"""Counts the failures of each overlapping step and timer, because other tasks' steps reset the job's attempts.
+"""Counts the failures of each overlapping step and event, because other tasks' steps reset the job's attempts.
 
-When a run fails, the counts of the steps and timers that may have caused this are increased and stored. `Job.attempt`
+When a run fails, the counts of the steps and events that may have caused this are increased and stored. `Job.attempt`
 then continues from the count of the likeliest cause, until the attempts are next reset. The backoff therefore grows,
 and that cause gets `max_attempts`, as if no other task had run.
 """
@@ -25,7 +25,7 @@ from telha_queue.workflows.overlap.errors import parts_of
 from telha_queue.workflows.steps import Step, last_retry, read_steps
 
 Failure = tuple[Step | int, Exception | None]
-"""A *cause*, which is a step or the id of a timer, and its error. None if no error has reached the main task."""
+"""A *cause*, which is a step or the key of an event, and its error. None if no error has reached the main task."""
 
 _KEPT_COUNTS = 8
 """The row has the counts of this many of the last run's likeliest causes, and as many of the highest earlier ones."""
@@ -37,12 +37,12 @@ def possible_causes(failures: Sequence[Failure], received: Container[int], deadl
     # Without such an error, the workflow may still have noticed that a task has ended.
     causes = known or [(cause, None) for cause, _ in failures]
     # In a loop, a timer interrupts a later step in each attempt, so the step's own count would not grow.
-    timers = [error.event for _, error in known or failures if isinstance(error, Interrupted)]
+    events = [error.event for _, error in known or failures if isinstance(error, Interrupted)]
     # A failure is a better explanation than a deadline, which may be the closing sleep of another item in a batch.
     # The exception is a workflow that goes on after errors, such as one that polls until a step succeeds.
     if not failures or deadlines.has_handled_error:
-        timers += deadlines.keys
-    return [*causes, *((timer, None) for timer in timers)]
+        events += deadlines.keys
+    return [*causes, *((event, None) for event in events)]
 
 
 class FailureCounts:
@@ -64,7 +64,7 @@ class FailureCounts:
         with suppress(JobError):  # a long trail can drop the operator's retry, which would give the causes new keys
             job._write_rows([(self._rows.failure_counts, None)])
         if job.record.attempts + 1 < limit:  # the engine knows only this count
-            subject = f"step {cause.name!r}" if isinstance(cause, Step) else "an asyncio timeout or sleep"
+            subject = f"step {cause.name!r}" if isinstance(cause, Step) else "an asyncio timeout, sleep or thread"
             raise Permanent(
                 f"{summarize(ending)}; {subject} has reached max_attempts ({limit} failures); the job's own count "
                 "is lower because stored steps reset it. Retry the job once the cause is fixed"

@@ -33,6 +33,7 @@ class RecordingReplay(StretchReplay):
     def __init__(self, job: Job, checkpoints: Checkpoints, **options: bool) -> None:
         super().__init__(job, checkpoints, **options)
         self._attempts = Attempts(job, self._history, self.raised)
+        self._is_retry = job.record.attempts > 0
 
     def _find(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
         caller, step, self.assigned = self.caller, self.assigned, None
@@ -58,13 +59,21 @@ class RecordingReplay(StretchReplay):
         if step_type != "step" and self.open_step is not None:
             raise self._open_step_mismatch(f"reached {step_type} {call.name!r}")
         self._attempts.before_new_step(is_in_stretch=self.is_in_stretch)
+        if step_type == "step" and self._must_store_deadlines:
+            self._take_events(room=0)
         if step_type == "step" and self.is_in_stretch:  # it gets its number and its events when it ends
             return self._create(step_type, call.name, digest, arguments)
-        # A deadline is stored before a function runs. If that fails, the retry would otherwise poll again.
-        room = 0 if step_type == "step" and self.deadlines.keys else FEW_EVENTS
-        events = () if step_type == "restart" else self._take_events(room)
+        events = () if step_type == "restart" else self._take_events(FEW_EVENTS)
         step = self._create(step_type, call.name, digest, arguments)
         return self._in_order(step, call, events) if self.is_in_stretch or events else step
+
+    @property
+    def _must_store_deadlines(self) -> bool:
+        """Whether to store the events before a function runs. If it crashes or hangs, a retry would poll again.
+
+        In a stretch, that could add a row to every step of a batch, so only a retry does it.
+        """
+        return bool(self.deadlines.keys and self.new_events) and (self._is_retry or not self.is_in_stretch)
 
     def record_event(self, key: int) -> bool:
         """Store an event with the next step, unless stored steps come after it. Returns whether it will be stored."""

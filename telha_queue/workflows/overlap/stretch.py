@@ -207,7 +207,7 @@ class StretchReplay(Replay):
         self.journal.clear()
         self._interruptions.clear()
         self.raised.clear()
-        self.is_in_stretch = self.has_overlapped = False
+        self.is_in_stretch = self.has_overlapped = self.deadlines.is_pending = False
         self._pass_unreceived()
 
     def _pass_unreceived(self) -> None:
