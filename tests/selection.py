@@ -18,11 +18,7 @@ is_quick = False
 
 def scaled(count: int) -> int:
     """Return the number of rounds for a random or racing test: `count` in the full suite, a fifth in the quick one."""
-    return _reduced(count) if is_quick else count
-
-
-def _reduced(count: int) -> int:
-    return max(2, count // QUICK_DIVISOR)
+    return max(2, count // QUICK_DIVISOR) if is_quick else count
 
 
 def quick_for(values: Iterable[Any], *chosen: Any) -> list[Any]:
@@ -36,14 +32,14 @@ def narrowed(values: Iterable[Any], *chosen: Any) -> list[Any]:
 
 
 def sample(items: Iterable[pytest.Item], seed: int) -> set[pytest.Item]:
-    """Return a fifth of each test's cases, and at least two. Processes with the same seed make the same choice."""
+    """Return a fifth of each test's cases, and at least one. Processes with the same seed make the same choice."""
     tests: dict[str, list[pytest.Item]] = defaultdict(list)
     for item in sorted(items, key=lambda item: item.nodeid):
         tests[item.nodeid.partition("[")[0]].append(item)
     random, chosen = Random(seed), set()
     for cases in tests.values():
         random.shuffle(cases)
-        chosen.update(cases[: _reduced(len(cases))])
+        chosen.update(cases[: max(1, len(cases) // QUICK_DIVISOR)])
     return chosen
 
 

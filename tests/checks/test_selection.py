@@ -33,7 +33,7 @@ def test_sample_has_cases_of_every_test_and_depends_only_on_the_seed():
     case = namedtuple("case", "nodeid")
     cases = [case(f"test_a.py::test_{count}[{number}]") for count in (1, 3, 20) for number in range(count)]
     chosen = selection.sample(cases, 1)
-    assert sorted(Counter(each.nodeid.partition("[")[0] for each in chosen).values()) == [1, 2, 4]
+    assert sorted(Counter(each.nodeid.partition("[")[0] for each in chosen).values()) == [1, 1, 4]
     assert selection.sample(reversed(cases), 1) == chosen
     assert set().union(*(selection.sample(cases, seed) for seed in range(50))) == set(cases)
 
