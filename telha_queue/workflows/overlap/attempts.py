@@ -32,6 +32,10 @@ class Attempts:
         self.skips_reset = False
         """True if the most recent step does not reset the attempts."""
 
+    @property
+    def _is_reset_due(self) -> bool:
+        return self._has_progress and not self._first_round
+
     def on_ended(self, step: Step, error: Exception | None, begun: set[FlowCall], *, is_in_stretch: bool) -> None:
         """Set `skips_reset` for a step that is about to be stored. `begun` holds the other calls in progress."""
         self.skips_reset = step.spared or (error is not None and self._raised.has(error))
@@ -43,7 +47,7 @@ class Attempts:
                 self._first_round.add(key_of(failed))
         self._first_round.discard(key_of(step))
         self._has_progress |= not self.skips_reset
-        self.skips_reset = bool(self._first_round) or not self._has_progress
+        self.skips_reset = not self._is_reset_due
 
     def on_cancelled(self, step: Step) -> None:
         """Take a cancelled step, such as the loser of a race, out of the first round.
@@ -55,7 +59,7 @@ class Attempts:
 
     def before_new_step(self, *, is_in_stretch: bool) -> None:
         """Apply a skipped reset once the first round or the stretch has ended. May block."""
-        is_due = self._has_progress and not self._first_round and self._job.record.attempts
+        is_due = self._is_reset_due and self._job.record.attempts
         if self.skips_reset and (is_due or not is_in_stretch):
             self.skips_reset = False
             self._job._write_rows([], resets_attempts=True)
