@@ -2,7 +2,7 @@
 
 import asyncio
 import threading
-from contextlib import suppress
+from contextlib import closing, suppress
 from itertools import pairwise
 
 import anyio
@@ -12,6 +12,8 @@ from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
 from telha_queue.model.workflow_rows import Rows
 from telha_queue.workflows.steps import read_steps
+from tests.conftest import FAST_CONFIG
+from tests.polling import TIMEOUT_SECS
 from tests.workflows.asyncio_programs import Flaky
 from tests.workflows.harness import ACME, Calls, Run, finish, with_timeout
 
@@ -293,16 +295,37 @@ def test_step_that_crashes_after_a_deadline_in_a_stretch_is_not_retried_forever(
     assert (record.dead_reason, attempts[-2:]) == ("attempts", [2, 3])
 
 
-def test_first_attempt_of_a_batch_stores_no_marker_for_its_sleeps(queue):
+def test_step_that_hangs_after_a_deadline_in_a_task_is_not_retried_forever(tmpfs_path):
+    app, runs = App(tmpfs_path / "jobs", config=FAST_CONFIG), []
+
+    @app.workflow(max_attempts=2, backoff_base_secs=0, timeout_secs=6 * SECS)
+    async def watch(flow) -> None:
+        async def work():
+            await suppressed(poller(flow, len(runs), "raises"))
+            await flow.step("verify", asyncio.Event().wait)
+
+        runs.append(None)
+        assert len(runs) < 10
+        await asyncio.create_task(work())
+
+    with closing(app), app.worker(), pytest.raises(JobFailed, match="the handler ran longer"):
+        watch.enqueue().result(TIMEOUT_SECS)
+
+
+@pytest.mark.parametrize("failures", [0, 1])
+def test_batch_stores_no_marker_for_its_sleeps_without_a_crash(queue, clock, failures):
+    calls = Calls(index=[Flaky() for _ in range(failures)])
+
     async def flow_function(flow):
         async def item(number):
             await asyncio.sleep(number * SECS / 5)  # sleep: staggers the items
             await flow.step("fetch", int, number)
 
+        await flow.step("list", calls, "index")
         await asyncio.gather(*map(item, range(4)))
 
-    (run := Run(queue, flow_function)).run()
-    assert [step.name for step in read_steps(queue, ACME, run.job_id)] == ["fetch"] * 4
+    job_id = finish(Run(queue, flow_function), clock).job_id
+    assert [step.name for step in read_steps(queue, ACME, job_id)] == ["list"] + ["fetch"] * 4
 
 
 async def outlasting_sleep(flow):

@@ -1,7 +1,7 @@
 """Finds the timers and threads that may have ended a run, although the workflow's error does not show it.
 
 An event is stored with the next step. If the run fails first, the retry waits for that event again. A loop that polls
-until it comes then stores further steps, which reset the job's attempts, and fails in the same way.
+until it occurs then stores further steps, which reset the job's attempts, and fails in the same way.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from telha_queue.workflows.steps import Step
 
 
 class Deadlines:
-    """A *deadline* is an event that was pending when this run stored its last step, and has come since."""
+    """A *deadline* is an event that was pending when this run stored its last step, and has occurred since."""
 
     def __init__(self) -> None:
         self.steps_stored = 0
@@ -43,5 +43,5 @@ class Deadlines:
             self.keys.append(event.key)
 
     def is_deadline(self, event: Event) -> bool:
-        """Whether an event is a deadline, or would be one if it came now."""
+        """Whether an event is a deadline, or would be one if it occurred now."""
         return event.steps_stored < self.steps_stored

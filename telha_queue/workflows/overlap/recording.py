@@ -13,7 +13,7 @@ from telha_queue.workflows.overlap.calls import MAIN_ID, FlowCall
 from telha_queue.workflows.overlap.equal_calls import TELL_APART
 from telha_queue.workflows.overlap.stretch import StretchReplay
 from telha_queue.workflows.replay import StepMismatch
-from telha_queue.workflows.steps import FEW_EVENTS, Step, has_input
+from telha_queue.workflows.steps import FEW_EVENTS, Step, has_input, read_open_step
 
 ENQUEUES = "start", "defer"
 _EVENT_BYTES = 64
@@ -33,7 +33,8 @@ class RecordingReplay(StretchReplay):
     def __init__(self, job: Job, checkpoints: Checkpoints, **options: bool) -> None:
         super().__init__(job, checkpoints, **options)
         self._attempts = Attempts(job, self._history, self.raised)
-        self._is_retry = job.record.attempts > 0
+        self._may_have_crashed = job.record.attempts > 0 and read_open_step(self.rows) is None
+        """Whether the last attempt has failed without recording a failed step, as after a crash or a job's timeout."""
 
     def _find(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
         caller, step, self.assigned = self.caller, self.assigned, None
@@ -69,11 +70,11 @@ class RecordingReplay(StretchReplay):
 
     @property
     def _must_store_deadlines(self) -> bool:
-        """Whether to store the events before a function runs. If it crashes or hangs, a retry would poll again.
+        """Whether to store the events before a step's function runs, so that a crash in it does not repeat a poll.
 
-        In a stretch, that could add a row to every step of a batch, so only a retry does it.
+        A batch could need a marker for each step, so a stretch stores them only after a possible crash.
         """
-        return bool(self.deadlines.keys and self.new_events) and (self._is_retry or not self.is_in_stretch)
+        return bool(self.deadlines.keys and self.new_events) and (self._may_have_crashed or not self.is_in_stretch)
 
     def record_event(self, key: int) -> bool:
         """Store an event with the next step, unless stored steps come after it. Returns whether it will be stored."""
