@@ -445,3 +445,54 @@ async def in_a_later_task(flow, *args):
 )
 def test_step_in_a_new_task_handles_a_deadline_before_the_cancellation_arrives(queue, clock, log, end):
     check_that_deadline_is_handled(queue, clock, straggle=lambda step: step, end_at_deadline=end, log=log)
+
+
+async def gathered(coroutines):
+    return await asyncio.gather(*coroutines)
+
+
+async def cancelled_at_the_end(coroutines):
+    first, *others = map(asyncio.create_task, coroutines)
+    try:
+        await first
+    finally:
+        for each in others:
+            each.cancel()
+
+
+@pytest.mark.parametrize("waits_in_a_step", [True, False])
+@pytest.mark.parametrize("together", [gathered, in_group, cancelled_at_the_end])
+def test_retry_does_not_wait_for_tasks_that_the_timeout_had_ended(queue, clock, together, waits_in_a_step):
+    """The slow step is stored after the run has failed, and so after those tasks have ended."""
+    runs = []
+
+    async def flow_function(flow):
+        runs.append(None)
+        is_first_run, is_fetched, has_ended = len(runs) == 1, asyncio.Event(), asyncio.Event()
+
+        async def fetch():
+            await flow.step("prepare", int)
+            if not is_first_run:
+                await with_timeout(flow.step("fetch", int), 10)
+            else:
+                await with_timeout(flow.step("fetch", is_fetched.wait) if waits_in_a_step else is_fetched.wait(), 0.05)
+            is_fetched.set()
+
+        async def report():
+            await flow.step("announce", int)
+            await is_fetched.wait()
+
+        async def outlast():
+            await has_ended.wait()
+            await pass_turns(20)
+
+        slow = asyncio.create_task(flow.step("slow", outlast))
+        try:
+            await together([fetch(), report()])
+        finally:
+            has_ended.set()
+        await slow
+
+    run = Run(queue, flow_function, max_attempts=2)
+    assert finish(run, clock).state is JobState.COMPLETED
+    assert [step.name for step in run.steps] == ["prepare", "announce", "slow", "fetch"]

@@ -21,7 +21,7 @@ _EVENT_BYTES = 64
 
 
 class RecordingReplay(StretchReplay):
-    """Any of its methods may block, except `record_event`."""
+    """Any of its methods may block, except `record_event` and `discard_timeouts`."""
 
     caller: FlowCall
     """The call for which `begin` runs."""
@@ -35,6 +35,8 @@ class RecordingReplay(StretchReplay):
         self._attempts = Attempts(job, self._history, self.raised)
         self._may_have_crashed = job.record.attempts > 0 and read_open_step(self.rows) is None
         """Whether the last attempt has failed without recording a failed step, as after a crash or a job's timeout."""
+        self._provisional: set[int] = set()
+        """The keys among `new_events` of timeouts, and of the ends of tasks that a timeout may have caused."""
 
     def _find(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
         caller, step, self.assigned = self.caller, self.assigned, None
@@ -76,11 +78,22 @@ class RecordingReplay(StretchReplay):
         """
         return bool(self.deadlines.keys and self.new_events) and (self._may_have_crashed or not self.is_in_stretch)
 
-    def record_event(self, key: int) -> bool:
+    def record_event(self, key: int, *, is_timeout: bool = False, is_task_end: bool = False) -> bool:
         """Store an event with the next step, unless stored steps come after it. Returns whether it will be stored."""
+        if not self.new_events:
+            self._provisional.clear()
+        if is_timeout or (is_task_end and self._provisional):
+            self._provisional.add(key)
         if is_new := self.stores_events and not self._is_before_stored_steps:
             self.new_events.append(key)
         return is_new
+
+    def discard_timeouts(self) -> None:
+        """As the run ends, forget the timeouts that no step has followed, so that a retry need not repeat them.
+
+        The running steps store the other events, except the ends of tasks for which that retry would wait in vain.
+        """
+        self.new_events[:] = (each for each in self.new_events if each not in self._provisional)
 
     @property
     def _is_before_stored_steps(self) -> bool:

@@ -50,8 +50,6 @@ class Running:
         """Those that were cancelled after their steps had begun."""
         self.cancelled: set[Request] = set()
         """The running ones whose tasks were cancelled."""
-        self.timeouts: set[int] = set()
-        """The keys of those that have expired, at least since the last step was stored."""
         self.is_after_event = False
         """Whether a new event has begun this turn, and no step has been interrupted since."""
         self._in_caller: tuple[Request, int] | None = None
@@ -311,12 +309,8 @@ class Running:
             replay.halt(next(iter(self.final_errors.values()), Released("the worker is stopping")))
         # With nothing else to wait for, and no failed step that a retry would run, only one order is possible.
         has_rivals = branches.tasks or waiting.requests or len(waiting.events) > 1 or replay.raised
-        if not replay.new_events:
-            self.timeouts.clear()
         if has_rivals and not branches.is_closed:
-            self.is_after_event = replay.record_event(event.key)
-        if event.is_timeout:
-            self.timeouts.add(event.key)
+            self.is_after_event = replay.record_event(event.key, is_timeout=event.is_timeout)
         replay.deadlines.on_event(event)
         waiting.fire(event)
 

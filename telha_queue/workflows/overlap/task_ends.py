@@ -28,8 +28,8 @@ class TaskEnds:
         if is_arrival and self._arrived.setdefault(branch.last_step, task) is task:
             return True
         if not replay.journal.has(branch.id):
-            if branch.last_step and branch.wake_ups:
-                replay.record_event(branch.id)
+            if branch.last_step and branch.wake_ups and not branch.observer.is_closed:
+                replay.record_event(branch.id, is_task_end=True)
             return False
         if not replay.journal.is_strict or replay.journal.take_if_next(branch.id):
             return False
