@@ -76,7 +76,8 @@ class RecordingReplay(StretchReplay):
 
         A batch could need a marker for each step, so a stretch stores them only after a possible crash.
         """
-        return bool(self.deadlines.keys and self.new_events) and (self._may_have_crashed or not self.is_in_stretch)
+        has_deadline = self.deadlines.keys or self._failures.held  # a held error is about to become the last step
+        return bool(has_deadline and self.new_events) and (self._may_have_crashed or not self.is_in_stretch)
 
     def record_event(self, key: int, *, is_timeout: bool = False, is_task_end: bool = False) -> bool:
         """Store an event with the next step, unless stored steps come after it. Returns whether it will be stored."""
