@@ -17,6 +17,7 @@ from tests.workflows.harness import (
     finish,
     in_first_run_after,
     pass_turns,
+    racing_a_sleep,
     with_anyio,
     with_timeout,
 )
@@ -496,3 +497,34 @@ def test_retry_does_not_wait_for_tasks_that_the_timeout_had_ended(queue, clock, 
     run = Run(queue, flow_function, max_attempts=2)
     assert finish(run, clock).state is JobState.COMPLETED
     assert [step.name for step in run.steps] == ["prepare", "announce", "slow", "fetch"]
+
+
+@pytest.mark.parametrize("limited", [with_timeout, with_anyio, racing_a_sleep])
+def test_timeout_is_stored_with_a_fallback_that_is_running_when_the_workflow_fails(queue, clock, limited):
+    """Otherwise the retry waits for that timeout again, and the failed step for the stored fallback."""
+    runs = []
+
+    async def flow_function(flow):
+        runs.append(None)
+        is_first_run, has_ended = len(runs) == 1, asyncio.Event()
+
+        async def fetch():
+            function, secs = (asyncio.Event().wait, 0.2) if is_first_run else (int, 10)
+            await limited(flow.step("fetch", function), secs)
+
+        async def outlast():
+            await has_ended.wait()
+            await pass_turns(20)
+
+        async def listen():
+            try:
+                await with_timeout(asyncio.Event().wait(), 0.05 if is_first_run else 20)
+            except TimeoutError:
+                await flow.step("fallback", outlast)
+
+        try:
+            await asyncio.gather(fetch(), listen())
+        finally:
+            has_ended.set()
+
+    assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED

@@ -34,9 +34,9 @@ class RecordingReplay(StretchReplay):
         super().__init__(job, checkpoints, **options)
         self._attempts = Attempts(job, self._history, self.raised)
         self._may_have_crashed = job.record.attempts > 0 and read_open_step(self.rows) is None
-        """Whether the last attempt has failed without recording a failed step, as after a crash or a job's timeout."""
+        """Whether the last attempt has failed without a failed step: by a crash, a job's timeout or its own code."""
         self._provisional: set[int] = set()
-        """The keys among `new_events` of timeouts, and of the ends of tasks that a timeout may have caused."""
+        """The keys among `new_events` that `discard_timeouts` would remove."""
 
     def _find(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
         caller, step, self.assigned = self.caller, self.assigned, None
@@ -59,6 +59,7 @@ class RecordingReplay(StretchReplay):
 
     def _create_for(self, call: FlowCall, step_type: str, digest: str, arguments: Call | None) -> Step:
         self._pass_unreceived()
+        self._provisional.clear()  # this step may depend on those events, and may be stored after the run has ended
         if step_type != "step" and self.open_step is not None:
             raise self._open_step_mismatch(f"reached {step_type} {call.name!r}")
         self._attempts.before_new_step(is_in_stretch=self.is_in_stretch)
@@ -76,7 +77,8 @@ class RecordingReplay(StretchReplay):
 
         A batch could need a marker for each step, so a stretch stores them only after a possible crash.
         """
-        has_deadline = self.deadlines.keys or self._failures.held  # a held error is about to become the last step
+        # A held error is stored next and resets the attempts, so an event after it may be a deadline.
+        has_deadline = self.deadlines.keys or self._failures.held
         return bool(has_deadline and self.new_events) and (self._may_have_crashed or not self.is_in_stretch)
 
     def record_event(self, key: int, *, is_timeout: bool = False, is_task_end: bool = False) -> bool:
@@ -90,9 +92,10 @@ class RecordingReplay(StretchReplay):
         return is_new
 
     def discard_timeouts(self) -> None:
-        """As the run ends, forget the timeouts that no step has followed, so that a retry need not repeat them.
+        """As the run ends, forget the timeouts after which no step has begun, so that a retry need not repeat them.
 
-        The running steps store the other events, except the ends of tasks for which that retry would wait in vain.
+        Also forget the ends of tasks after those timeouts, because a retry without them would wait for these ends.
+        The running steps store the other events.
         """
         self.new_events[:] = (each for each in self.new_events if each not in self._provisional)
 

@@ -1,7 +1,7 @@
 """Orders the ends of tasks. I/O outside steps is no event, so it can make a task end earlier or later in a replay.
 
-The end of a task that has had a step is stored as an event, unless it directly follows that step. A first run delays
-nothing. A replay delays the end only if it is out of order, which asyncio alone never causes.
+The end of a task that has had a step is stored as an event, unless it directly follows that step or the run has
+ended. A first run delays nothing. A replay delays the end only if it is out of order, which asyncio alone never causes.
 """
 
 from __future__ import annotations
