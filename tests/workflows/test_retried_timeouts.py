@@ -501,7 +501,7 @@ def test_retry_does_not_wait_for_tasks_that_the_timeout_had_ended(queue, clock, 
 
 @pytest.mark.parametrize("limited", [with_timeout, with_anyio, racing_a_sleep])
 def test_timeout_is_stored_with_a_fallback_that_is_running_when_the_workflow_fails(queue, clock, limited):
-    """Otherwise the retry waits for that timeout again, and the failed step for the stored fallback."""
+    """Otherwise the retry waits for that timeout before it can replay the fallback, and `fetch` times out meanwhile."""
     runs = []
 
     async def flow_function(flow):
@@ -527,4 +527,6 @@ def test_timeout_is_stored_with_a_fallback_that_is_running_when_the_workflow_fai
         finally:
             has_ended.set()
 
-    assert finish(Run(queue, flow_function, max_attempts=2), clock).state is JobState.COMPLETED
+    run = Run(queue, flow_function, max_attempts=2)
+    assert finish(run, clock).state is JobState.COMPLETED
+    assert [(step.name, step.lease) for step in run.steps if not step.is_marker] == [("fallback", 1), ("fetch", 2)]

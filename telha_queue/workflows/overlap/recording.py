@@ -59,7 +59,7 @@ class RecordingReplay(StretchReplay):
 
     def _create_for(self, call: FlowCall, step_type: str, digest: str, arguments: Call | None) -> Step:
         self._pass_unreceived()
-        self._provisional.clear()  # this step may depend on those events, and may be stored after the run has ended
+        self._provisional.clear()  # keep the timeouts so far, because this step may depend on them
         if step_type != "step" and self.open_step is not None:
             raise self._open_step_mismatch(f"reached {step_type} {call.name!r}")
         self._attempts.before_new_step(is_in_stretch=self.is_in_stretch)
@@ -94,8 +94,8 @@ class RecordingReplay(StretchReplay):
     def discard_timeouts(self) -> None:
         """As the run ends, forget the timeouts after which no step has begun, so that a retry need not repeat them.
 
-        Also forget the ends of tasks after those timeouts, because a retry without them would wait for these ends.
-        The running steps store the other events.
+        Also forget the task ends that follow those timeouts. A retry in which no timeout expires would wait for them in
+        vain. The running steps store the other events.
         """
         self.new_events[:] = (each for each in self.new_events if each not in self._provisional)
 
