@@ -496,7 +496,8 @@ def test_retry_does_not_wait_for_tasks_that_the_timeout_had_ended(queue, clock, 
 
     run = Run(queue, flow_function, max_attempts=2)
     assert finish(run, clock).state is JobState.COMPLETED
-    assert [step.name for step in run.steps] == ["prepare", "announce", "slow", "fetch"]
+    leases = {step.name: step.lease for step in run.steps}
+    assert leases == {"prepare": 1, "announce": 1, "slow": 1, "fetch": 2}
 
 
 @pytest.mark.parametrize("limited", [with_timeout, with_anyio, racing_a_sleep])
