@@ -149,7 +149,7 @@ def test_poll_reaches_its_deadline_although_a_test_replays_the_workflow(ending):
                 await asyncio.sleep(SECS / 5)  # sleep: is the poll's period
 
         runs.append(None)
-        assert len(runs) < 10
+        assert len(runs) < 10, "the workflow runs without end"
         with suppress(TimeoutError):
             await with_timeout(poll(), SECS)
         if ending != "return":
@@ -166,7 +166,7 @@ def test_poll_outlasts_a_thread_although_a_test_replays_the_workflow():
     @app.workflow(max_attempts=1)
     async def watch(flow) -> str:
         runs.append(None)
-        assert len(runs) < 10
+        assert len(runs) < 10, "the workflow runs without end"
         work = asyncio.create_task(asyncio.to_thread(threading.Event().wait, 4 * SECS))
         while not work.done():
             await flow.step("report", int)
@@ -305,7 +305,7 @@ def test_step_that_hangs_after_a_deadline_in_a_task_is_not_retried_forever(tmpfs
             await flow.step("verify", asyncio.Event().wait)
 
         runs.append(None)
-        assert len(runs) < 10
+        assert len(runs) < 10, "the workflow runs without end"
         await asyncio.create_task(work())
 
     with closing(app), app.worker(), pytest.raises(JobFailed, match="the handler ran longer"):

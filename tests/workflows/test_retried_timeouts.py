@@ -502,7 +502,7 @@ def test_retry_does_not_wait_for_tasks_that_the_timeout_had_ended(queue, clock, 
 
 @pytest.mark.parametrize("limited", [with_timeout, with_anyio, racing_a_sleep])
 def test_timeout_is_stored_with_a_fallback_that_is_running_when_the_workflow_fails(queue, clock, limited):
-    """Otherwise the retry waits for that timeout before it can replay the fallback, and `fetch` times out meanwhile."""
+    """A retry without that timeout would wait for it before replaying the fallback, and `fetch` would time out."""
     runs = []
 
     async def flow_function(flow):

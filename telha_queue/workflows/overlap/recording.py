@@ -34,9 +34,9 @@ class RecordingReplay(StretchReplay):
         super().__init__(job, checkpoints, **options)
         self._attempts = Attempts(job, self._history, self.raised)
         self._may_have_crashed = job.record.attempts > 0 and read_open_step(self.rows) is None
-        """Whether the last attempt has failed without a failed step: by a crash, a job's timeout or its own code."""
+        """Whether the last attempt left no failed step, as after a crash, the job's timeout or the workflow's error."""
         self._provisional: set[int] = set()
-        """The keys among `new_events` that `discard_timeouts` would remove."""
+        """The keys of the timeouts after which no step has begun, and of the task ends that follow them."""
 
     def _find(self, step_type: str, name: str, digest: str, call: Call | None) -> Step:
         caller, step, self.assigned = self.caller, self.assigned, None
@@ -64,7 +64,7 @@ class RecordingReplay(StretchReplay):
             raise self._open_step_mismatch(f"reached {step_type} {call.name!r}")
         self._attempts.before_new_step(is_in_stretch=self.is_in_stretch)
         if step_type == "step" and self._must_store_deadlines:
-            self._take_events(room=0)
+            self._take_events(room=0)  # stores them in a marker
         if step_type == "step" and self.is_in_stretch:  # it gets its number and its events when it ends
             return self._create(step_type, call.name, digest, arguments)
         events = () if step_type == "restart" else self._take_events(FEW_EVENTS)
@@ -82,7 +82,10 @@ class RecordingReplay(StretchReplay):
         return bool(has_deadline and self.new_events) and (self._may_have_crashed or not self.is_in_stretch)
 
     def record_event(self, key: int, *, is_timeout: bool = False, is_task_end: bool = False) -> bool:
-        """Store an event with the next step, unless stored steps come after it. Returns whether it will be stored."""
+        """Store an event with the next step, unless stored steps come after it. Returns whether it will be stored.
+
+        The flags identify the events that `discard_timeouts` may remove.
+        """
         if not self.new_events:
             self._provisional.clear()
         if is_timeout or (is_task_end and self._provisional):
