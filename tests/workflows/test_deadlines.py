@@ -11,7 +11,6 @@ import pytest
 from telha_queue import App, JobState
 from telha_queue.errors import JobFailed
 from telha_queue.model.workflow_rows import Rows
-from telha_queue.workflows.steps import read_steps
 from tests.conftest import FAST_CONFIG
 from tests.polling import TIMEOUT_SECS
 from tests.workflows.asyncio_programs import Flaky
@@ -263,20 +262,16 @@ def test_step_that_fails_after_a_deadline_is_not_retried_forever(queue, clock, e
     assert (record.dead_reason, attempts[-3:]) == ("attempts", [1, 2, 3])
 
 
-async def in_a_task(flow, work):
-    await asyncio.create_task(work)
-
-
-async def under_a_timeout(flow, work):
+async def under_a_timeout(work):
     await with_timeout(work, 3600)
 
 
-async def beside_an_idle_task(flow, work):
+async def beside_an_idle_task(work):
     await asyncio.gather(work, asyncio.Event().wait())
 
 
 @pytest.mark.parametrize("until_deadline", [suppressed, waited_for, until_a_thread_ends])
-@pytest.mark.parametrize("surround", [in_a_task, under_a_timeout, beside_an_idle_task])
+@pytest.mark.parametrize("surround", [asyncio.create_task, under_a_timeout, beside_an_idle_task])
 def test_step_that_crashes_after_a_deadline_in_a_stretch_is_not_retried_forever(queue, clock, surround, until_deadline):
     attempts = []
 
@@ -289,7 +284,7 @@ def test_step_that_crashes_after_a_deadline_in_a_stretch_is_not_retried_forever(
             await until_deadline(poller(flow, 2 * len(attempts) + 2))
             await flow.step("verify", crash)
 
-        await surround(flow, work())
+        await surround(work())
 
     record = finish(Run(queue, flow_function, max_attempts=3), clock, runs=12)
     assert (record.dead_reason, attempts[-2:]) == ("attempts", [2, 3])
@@ -324,8 +319,8 @@ def test_batch_stores_no_marker_for_its_sleeps_without_a_crash(queue, clock, fai
         await flow.step("list", calls, "index")
         await asyncio.gather(*map(item, range(4)))
 
-    job_id = finish(Run(queue, flow_function), clock).job_id
-    assert [step.name for step in read_steps(queue, ACME, job_id)] == ["list"] + ["fetch"] * 4
+    finish(run := Run(queue, flow_function), clock)
+    assert [step.name for step in run.steps] == ["list"] + ["fetch"] * 4
 
 
 async def outlasting_sleep(flow):
