@@ -34,7 +34,7 @@ class RecordingReplay(StretchReplay):
         super().__init__(job, checkpoints, **options)
         self._attempts = Attempts(job, self._history, self.raised)
         self._may_have_crashed = job.record.attempts > 0 and read_open_step(self.rows) is None
-        """Whether the last attempt left no failed step, as after a crash, the job's timeout or the workflow's error."""
+        """Whether this is a retry with no failed or waiting step, as after a crash or the job's timeout."""
         self._provisional: set[int] = set()
         """The keys of the timeouts after which no step has begun, and of the task ends that follow them."""
 
